@@ -19,6 +19,7 @@ import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
 import parley.common.config.SetupHost;
 import parley.common.config.UnfinishedMove;
+import parley.common.host.FormatLimit;
 import parley.common.host.KeyMode;
 import parley.common.host.PrivateFiles;
 import parley.common.terminal.Utf8Input;
@@ -92,6 +93,7 @@ public final class HostCommand {
     ClusterConfig config = ClusterConfig.load(arguments.conf());
     Host host = config.host(arguments.hostId());
     KeyMode.requireKeyForSettings(config);
+    FormatLimit.check(config);
     if (!isInspected
         && PublicData.needsInspection(arguments.folder())
         && KeyMode.of(config) == KeyMode.PUBLIC) {

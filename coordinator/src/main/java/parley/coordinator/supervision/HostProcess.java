@@ -12,6 +12,7 @@ import parley.common.config.ConfigException;
 import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
+import parley.common.host.FormatLimit;
 import parley.common.host.JoinProgress;
 import parley.common.host.KeyMode;
 import parley.common.tls.ClusterKey;
@@ -115,6 +116,7 @@ public final class HostProcess implements Closeable {
     ClusterConfig config = ClusterConfig.load(parsed.conf());
     config.host(parsed.hostId());
     KeyMode.requireKeyForSettings(config);
+    FormatLimit.check(config);
     Path lock = RoleFiles.of(parsed.folder(), kind).lock();
     if (!ProcessTable.isHeldByThisProcess(lock)) {
       throw new StartFailure(

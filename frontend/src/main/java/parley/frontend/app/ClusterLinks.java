@@ -48,12 +48,8 @@ record ClusterLinks(
     AppliedTimeline timeline = new AppliedTimeline(new TailBacklog(loop, replicas, decoder));
     PostJournal journal = new PostJournal(journalFile, producerId);
     CommandProducer producer =
-        new CommandProducer(
-            producerId,
-            settings.batchBytesMax(),
-            replicas::logFormat,
-            loop::after,
-            journal::onIssued);
+        new CommandProducer(producerId, settings.batchBytesMax(), loop::after, journal::onIssued);
+
     TimelineTail tail = new TimelineTail(loop, replicas, decoder, timeline);
     LocalPresence presence = new LocalPresence();
     ReadIndex reads = new ReadIndex(timeline);
@@ -76,11 +72,7 @@ record ClusterLinks(
     loop.every(OLDER_EVENTS_MS, timeline::dropOlderEvents);
   }
 
-  boolean canRead() {
-    return timeline.isStarted() && replicas.canAnswer();
-  }
-
   boolean hasPrimary() {
-    return canRead() && primary.isOpen();
+    return timeline.isStarted() && primary.isOpen();
   }
 }

@@ -278,7 +278,7 @@ public final class Frontend implements AutoCloseable {
     CommandWriter writer =
         new CommandWriter(
             links.producer(),
-            new PostReferences(reads, reader, replicas::logFormat, links.producer()),
+            new PostReferences(reads, reader, links.producer()),
             replicas::logFormat,
             host,
             () -> AccessControl.ownNamesOnly(settings.ownNamesOnly(), timeline));
@@ -288,8 +288,7 @@ public final class Frontend implements AutoCloseable {
             reads,
             reader,
             links.presence(),
-            new TokenRenewal(reader, writer, replicas.time(), replicas::logFormat),
-            replicas::logFormat,
+            new TokenRenewal(reader, writer, replicas.time()),
             operatorKey,
             settings.ownNamesOnly(),
             limits.connectionsMax());
@@ -313,7 +312,6 @@ public final class Frontend implements AutoCloseable {
             settings.passkeyDomain(),
             tls.keyMode()),
         replicas::isFull,
-        replicas::logFormat,
         replicas.time(),
         rules,
         new PostBudget(settings.bytesUnderWay(), settings.postsUnderWayPerStream(), rules),

@@ -40,9 +40,6 @@ final class ServingState {
     } else if (serving && links.primary().brokenMs() > BROKEN_MS_MAX) {
       setServing(false);
       listener.onWaiting("a primary");
-    } else if (serving && !links.replicas().canAnswer()) {
-      setServing(false);
-      listener.onWaiting("a timeline service of release 1.2 or newer");
     }
   }
 

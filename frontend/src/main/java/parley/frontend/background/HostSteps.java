@@ -141,10 +141,6 @@ public record HostSteps(FrontendLoop loop, FrontendServices services, boolean ha
     await(done -> loop.after(ms, () -> done.complete(true)));
   }
 
-  public boolean knows(int format) {
-    return onLoop(() -> services.knows(format));
-  }
-
   /** Finds the user with a name, in any case. */
   public Optional<Profile> named(String name) {
     return ask(Queries.named(List.of(name))).stream().findFirst();

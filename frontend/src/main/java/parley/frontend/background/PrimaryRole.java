@@ -40,13 +40,13 @@ public final class PrimaryRole {
     this.replicas = replicas;
   }
 
-  /** Runs the work once all hosts know this log format. */
-  public void run(int format, Work work) {
+  /** Runs the work in each term of this host. */
+  public void run(Work work) {
     Terms terms = new Terms(work);
     loop.every(
         TICK_MS,
         () -> {
-          if (timeline.isStarted() && replicas.logFormat() >= format) {
+          if (timeline.isStarted()) {
             terms.tick();
           }
         });

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.error.Requester;
@@ -25,7 +24,6 @@ import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.Command;
 import parley.log.CommunitySettings;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.store.AccountRequest;
 
@@ -53,7 +51,7 @@ public final class AccessControl implements AccessListener {
   private final ReplicaReader replicas;
   private final LocalPresence presence;
   private final TokenRenewal renewal;
-  private final IntSupplier logFormat;
+
   private final byte[] operatorKey;
   private final boolean ownNamesOnly;
   private final int rememberedMax;
@@ -132,7 +130,6 @@ public final class AccessControl implements AccessListener {
 
   /**
    * @param reads confirms that the timeline is current before an account is read
-   * @param logFormat the newest format that commands may have
    * @param operatorKey a client that sends this key may do everything
    * @param ownNamesOnly whether nobody may act in a name without a password, even in an open
    *     community
@@ -144,7 +141,6 @@ public final class AccessControl implements AccessListener {
       ReplicaReader replicas,
       LocalPresence presence,
       TokenRenewal renewal,
-      IntSupplier logFormat,
       String operatorKey,
       boolean ownNamesOnly,
       int connectionsMax) {
@@ -153,7 +149,7 @@ public final class AccessControl implements AccessListener {
     this.replicas = replicas;
     this.presence = presence;
     this.renewal = renewal;
-    this.logFormat = logFormat;
+
     this.operatorKey = operatorKey.getBytes(StandardCharsets.UTF_8);
     this.ownNamesOnly = ownNamesOnly;
     this.rememberedMax = Math.max(REMEMBERED_MIN, connectionsMax);
@@ -255,11 +251,6 @@ public final class AccessControl implements AccessListener {
   /** Returns whether a replica has told the settings since this frontend has started. */
   public boolean knowsSettings() {
     return timeline.settings().isPresent();
-  }
-
-  /** Returns whether all hosts know the commands of a community. */
-  boolean hasCommunity() {
-    return logFormat.getAsInt() >= EntryCodec.COMMUNITY_FORMAT;
   }
 
   /** Returns when a token ends that is created now, in cluster time. */

@@ -8,6 +8,6 @@ public enum Audience {
   SIGNED_IN,
   /** Everybody in an open community, and members and operators in a closed one. */
   MEMBERS,
-  /** Administrators and operators, once all hosts know communities. */
+  /** Administrators and operators. */
   ADMINISTRATORS
 }

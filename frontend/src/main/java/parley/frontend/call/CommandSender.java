@@ -1,12 +1,11 @@
 package parley.frontend.call;
 
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import parley.frontend.replicas.CommandLane;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Precondition;
 
@@ -17,7 +16,7 @@ import parley.log.Precondition;
  */
 record CommandSender(
     BooleanSupplier ownNamesOnly,
-    IntSupplier logFormat,
+    Predicate<Command> isKnown,
     Principal principal,
     String host,
     Write write)
@@ -29,11 +28,11 @@ record CommandSender(
    */
   @Override
   public boolean isRefused(Command command) {
+    if (!isKnown.test(command)) {
+      return true;
+    }
     if (write.sender().orElseThrow() instanceof Write.Frontend) {
       return false;
-    }
-    if (command.sinceFormat() > logFormat.getAsInt()) {
-      return true;
     }
     if (isAnnouncement(command) || Deed.isNeededFor(command)) {
       return deed(command).isNone();
@@ -83,7 +82,6 @@ record CommandSender(
     }
     if (!(command instanceof Command.RemovePost ? principal.moderates() : principal.administers())
         || !Deed.isPossibleFor(command)
-        || logFormat.getAsInt() < EntryCodec.COMMUNITY_FORMAT
         || isCheck(command)) {
       return Deed.NONE;
     }

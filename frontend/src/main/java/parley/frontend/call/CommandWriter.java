@@ -1,9 +1,11 @@
 package parley.frontend.call;
 
+import io.grpc.Status;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import parley.frontend.error.ApiError;
 import parley.frontend.error.Requester;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.CommandProducer;
@@ -11,12 +13,15 @@ import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PostReferences;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.EntryCodec;
+import parley.log.NeededFormat;
 import parley.log.SentBy;
 import parley.proto.v1.ErrorReason;
 
 /**
  * Sends each {@link Write} of this frontend to the log. Owned by the loop.
  *
+ * @param logFormat the newest format that commands may have
  * @param host this host's id
  * @param ownNamesOnly see {@link AccessControl#ownNamesOnly()}
  */
@@ -26,6 +31,14 @@ public record CommandWriter(
     IntSupplier logFormat,
     int host,
     BooleanSupplier ownNamesOnly) {
+  /** The error for a request that needs a newer log format. */
+  public static final Status UPGRADE_PENDING =
+      new ApiError(
+              ErrorReason.UPGRADE_PENDING,
+              "not all hosts run this release yet, and this request needs it: try again after the"
+                  + " upgrade")
+          .status();
+
   /**
    * Sends a write that names its sender. Returns its lane, to which a stream adds further commands.
    *
@@ -43,11 +56,24 @@ public record CommandWriter(
     return lane;
   }
 
+  /** Returns whether the log has this format. Only a rule that no field shows needs to ask. */
+  public boolean hasFormat(int format) {
+    return logFormat.getAsInt() >= format;
+  }
+
+  /** Returns whether the log's format has this command. If not, it is refused. */
+  public boolean isKnown(Command command) {
+    return hasFormat(EntryCodec.FORMAT) || hasFormat(NeededFormat.of(command));
+  }
+
   /**
-   * Throws {@link InvalidInput} if a command of a {@linkplain Write#sizedBy sized} write exceeds
-   * {@code batch.bytes.max}.
+   * Throws {@link ApiError} if a command needs a newer log format, or if one of a {@linkplain
+   * Write#sizedBy sized} write exceeds {@code batch.bytes.max}.
    */
-  public void checkSize(Write write) {
+  public void check(Write write) {
+    if (!write.commands().stream().allMatch(this::isKnown)) {
+      throw ApiError.of(UPGRADE_PENDING);
+    }
     if (write.sizeField().isEmpty()) {
       return;
     }
@@ -76,7 +102,7 @@ public record CommandWriter(
   private CommandSender sender(Write write) {
     Write.Sender sender = write.sender().orElseThrow();
     String name = sender instanceof Write.Host named ? named.name() : Deed.host(host);
-    return new CommandSender(ownNamesOnly, logFormat, principal(write), name, write);
+    return new CommandSender(ownNamesOnly, this::isKnown, principal(write), name, write);
   }
 
   private static PostReferences.Origin origin(Write write) {

@@ -3,7 +3,6 @@ package parley.frontend.call;
 import io.grpc.Status;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.error.ApiError;
 import parley.frontend.error.Requester;
@@ -16,14 +15,12 @@ import parley.frontend.replicas.ReadIndex;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.CommunitySettings;
-import parley.log.EntryCodec;
 import parley.proto.v1.ErrorReason;
 
 /**
  * The parts of the frontend that the public interfaces use. All are owned by the loop.
  *
  * @param full whether the hosts have no memory for further users and follows
- * @param logFormat the newest format that commands may have
  * @param historyPosts the number of posts that a Chat of {@code hw2} shows at first
  */
 public record FrontendServices(
@@ -37,7 +34,6 @@ public record FrontendServices(
     Gate gate,
     ThisHost thisHost,
     BooleanSupplier full,
-    IntSupplier logFormat,
     ClusterTime time,
     InputRules rules,
     PostBudget budget,
@@ -53,27 +49,9 @@ public record FrontendServices(
               "the hosts' memory is full: you can post, but not add users or follows")
           .status();
 
-  /**
-   * Returns whether all hosts know this format of the log. If not, answer {@link
-   * FormatFeatures#notYet}.
-   */
-  public boolean knows(int format) {
-    return format() >= format;
-  }
-
-  /** Returns the newest format of the log that all hosts know. */
-  public int format() {
-    return logFormat.getAsInt();
-  }
-
-  /** Returns whether all hosts know replies, mentions, reactions and mutes. */
-  public boolean hasConversations() {
-    return knows(EntryCodec.CONVERSATION_FORMAT);
-  }
-
-  /** Returns whether a mail server is configured, and all hosts know email. */
+  /** Returns whether a mail server is configured. */
   public boolean sendsMail() {
-    return thisHost.mail() && knows(EntryCodec.MAIL_FORMAT);
+    return thisHost.mail();
   }
 
   /** Returns the newest settings that this frontend knows. A call behind the gate may ask. */

@@ -14,7 +14,6 @@ import java.util.function.UnaryOperator;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.error.Requester;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.log.TokenDigest;
 import parley.log.TokenRights;
@@ -216,8 +215,6 @@ public final class Gate implements AccessListener {
       return Optional.of(Refusals.notMember(principal));
     } else if (audience != Audience.ADMINISTRATORS) {
       return Optional.empty();
-    } else if (!access.hasCommunity()) {
-      return Optional.of(FormatFeatures.notYet(EntryCodec.COMMUNITY_FORMAT));
     }
     return principal.moderates()
         ? Optional.empty()

@@ -2,7 +2,6 @@ package parley.frontend.call;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import parley.frontend.error.Requester;
 import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.PrivateAccount;
@@ -10,7 +9,6 @@ import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.proto.store.AccountRequest;
 
 /**
@@ -30,18 +28,13 @@ public final class TokenRenewal {
   private final ReplicaReader replicas;
   private final CommandWriter writer;
   private final ClusterTime time;
-  private final IntSupplier logFormat;
+
   private int underWay;
 
-  /**
-   * @param logFormat the newest format that commands may have
-   */
-  public TokenRenewal(
-      ReplicaReader replicas, CommandWriter writer, ClusterTime time, IntSupplier logFormat) {
+  public TokenRenewal(ReplicaReader replicas, CommandWriter writer, ClusterTime time) {
     this.replicas = replicas;
     this.writer = writer;
     this.time = time;
-    this.logFormat = logFormat;
   }
 
   static long dueMs(long expiresMs) {
@@ -70,9 +63,7 @@ public final class TokenRenewal {
   /** Renews a token that has not expired, if that is due. */
   void onUse(Principal.SignedIn caller) {
     long nowMs = time.nowMs();
-    if (nowMs < caller.lease().dueMs
-        || underWay == UNDER_WAY_MAX
-        || logFormat.getAsInt() < EntryCodec.PRECONDITION_FORMAT) {
+    if (nowMs < caller.lease().dueMs || underWay == UNDER_WAY_MAX) {
       return;
     }
     caller.lease().dueMs = nowMs + INTERVAL_MS;

@@ -124,7 +124,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
       return;
     }
     Write write = wanted.by(caller()).via(host());
-    services.writer().checkSize(write);
+    services.writer().check(write);
     if (write.isPost()) {
       takePost(write.commands().get(0).user());
     }

@@ -25,7 +25,6 @@ import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.RecordPage;
 import parley.frontend.replicas.StoredValues;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.records.StoredEmail;
 import parley.proto.store.RecordsReply;
@@ -72,7 +71,7 @@ public final class AddressBook implements NoticeListener {
 
   /** Calls back once the book has every change that this frontend has applied. Sync first. */
   public void whenCurrent(Consumer<AddressBook> then) {
-    if (!isFollowing && services.knows(EntryCodec.MAIL_FORMAT)) {
+    if (!isFollowing) {
       isFollowing = true;
       load("");
     }

@@ -17,7 +17,6 @@ import parley.frontend.mail.MailQueue.Task;
 import parley.frontend.mail.MailQueue.TaskType;
 import parley.frontend.mail.MailWorker.Result;
 import parley.frontend.mail.smtp.MailTransport;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.RecordKind;
 import parley.log.Standing;
@@ -93,7 +92,7 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
       Changes changes = new Changes();
       host.services().timeline().onNotices(changes);
       host.services().timeline().onAccess(changes);
-      role.run(EntryCodec.MAIL_FORMAT, this);
+      role.run(this);
     }
   }
 

@@ -22,7 +22,6 @@ import parley.frontend.mail.smtp.MailTransport;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.RecordPage;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
 import parley.proto.records.StoredEmail;
@@ -179,8 +178,7 @@ record MailWorker(
   /** A suspension must not hide that an administrator has opened the account. */
   private boolean isTakeoverNotice(Job job) {
     MailJob.Kind kind = job.value().getKind();
-    return host.knows(EntryCodec.SECOND_FACTOR_FORMAT)
-        && (kind == MailJob.Kind.SECOND_FACTORS_RESET || kind == MailJob.Kind.ADDRESS_CHANGED);
+    return kind == MailJob.Kind.SECOND_FACTORS_RESET || kind == MailJob.Kind.ADDRESS_CHANGED;
   }
 
   private Result sendJob(Job job) {

@@ -242,11 +242,8 @@ public record SignInPage(Community community, Language language) {
     return offered(app).isWhole() ? "" : hidden(Map.of(AppAuthorization.ACCESS, app.selected()));
   }
 
-  /** Until all hosts know scopes, every app gets the whole account. */
-  private TokenRights offered(AppAuthorization app) {
-    return community.getHasScopes()
-        ? TokenRights.parse(app.parameters().get("scope"))
-        : TokenRights.WHOLE;
+  private static TokenRights offered(AppAuthorization app) {
+    return TokenRights.parse(app.parameters().get("scope"));
   }
 
   /**

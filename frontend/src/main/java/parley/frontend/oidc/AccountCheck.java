@@ -66,7 +66,7 @@ record AccountCheck(
 
   /** If two hosts used a token that works only once, the second would sign the person out. */
   private boolean onlyPrimaryRefreshes() {
-    return provider.settings().refreshRotates() && host.knows(RecordKind.AWAITED_CHECK.format());
+    return provider.settings().refreshRotates();
   }
 
   private long refresh(PrivateAccount account, RefreshTokens.Stored stored)

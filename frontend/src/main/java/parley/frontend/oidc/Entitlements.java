@@ -22,7 +22,6 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Outcome;
@@ -177,7 +176,7 @@ final class Entitlements {
   }
 
   private void setStaff(String user, boolean staff) {
-    if (host.knows(EntryCodec.STAFF_FORMAT) && isStaff(user) != staff) {
+    if (isStaff(user) != staff) {
       host.submit(new Command.SetStaff(user, staff));
     }
   }
@@ -195,10 +194,9 @@ final class Entitlements {
         .collect(Collectors.toSet());
   }
 
-  /** Stores a record without a value. Returns false during an upgrade. */
+  /** Stores a record without a value. Returns whether the log has accepted it. */
   private boolean mark(String user, RecordKind kind, long key) {
-    return host.knows(kind.format())
-        && host.submit(kind.put(user, key, ByteString.EMPTY, Command.RecordWrite.ANY)).isDone();
+    return host.submit(kind.put(user, key, ByteString.EMPTY, Command.RecordWrite.ANY)).isDone();
   }
 
   private boolean grants(ClaimRule rule, Person person) {

@@ -22,7 +22,6 @@ import parley.frontend.error.Bugs;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.Queries;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.log.Standing;
 
@@ -79,7 +78,7 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener, AccessList
   void start() {
     host.services().timeline().onNotices(this);
     host.services().timeline().onAccess(this);
-    role.run(EntryCodec.SIGN_ON_FORMAT, this);
+    role.run(this);
   }
 
   /** Returns a line for the status, or nothing. */

@@ -12,7 +12,6 @@ import parley.frontend.replicas.Queries;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 
 /**
@@ -36,10 +35,8 @@ record LogoutEndpoint(HostSteps host, Provider provider) {
     host.sync();
     try {
       Provider.Logout logout = provider.logout(token);
-      if (host.onLoop(() -> host.services().knows(EntryCodec.SIGN_ON_FORMAT))) {
-        usersOf(logout).forEach(user -> signOut(user, logout));
-        host.sync(); // Otherwise this frontend might still accept the tokens after the response.
-      }
+      usersOf(logout).forEach(user -> signOut(user, logout));
+      host.sync(); // Otherwise this frontend might still accept the tokens after the response.
       return respond(200, new JsonObject());
     } catch (ProviderException e) {
       boolean isInvalid = e.kind() == ProviderException.Kind.INVALID_TOKEN;

@@ -90,9 +90,7 @@ final class SignInFlow {
       if (!parts.web.takesSecrets(request)) {
         return pages().failure(Failure.INSECURE);
       }
-      return community.getSignOnProvider().isEmpty()
-          ? pages().failure(Failure.NOT_YET)
-          : step.answer(this);
+      return step.answer(this);
     } catch (ProviderException e) {
       // Any visitor can cause this. ProviderProblems warns of what operators must know.
       LOG.debug("A sign-in has failed: {}", e.getMessage());

@@ -49,7 +49,7 @@ record SignOnPages(SignInPage page, Optional<AppAuthorization> app) {
   /** Why a sign-in ends without a token. */
   enum Failure {
     INSECURE,
-    NOT_YET,
+
     BAD_ADDRESS,
     TOO_LONG,
     EXPIRED,
@@ -165,8 +165,7 @@ record SignOnPages(SignInPage page, Optional<AppAuthorization> app) {
               Text.of(
                   "This connection is not encrypted. Ask the operator to set up HTTPS, or to set"
                       + " web.plaintext=yes for a trusted network."));
-      case NOT_YET ->
-          failure(503, Text.of("Single sign-on is not available until all hosts are upgraded."));
+
       case BAD_ADDRESS -> failure(400, Text.of("Single sign-on does not work at this address."));
       case TOO_LONG -> failure(400, Text.of("This app’s request is too long for single sign-on."));
       case EXPIRED ->

@@ -12,7 +12,6 @@ import parley.frontend.error.Bugs;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.replicas.PictureSender;
-import parley.log.EntryCodec;
 
 /**
  * Adds link previews to new public posts. Owned by the loop.
@@ -48,7 +47,7 @@ public final class PreviewWorker implements PrimaryRole.Work, NoticeListener {
     PreviewWorker worker =
         new PreviewWorker(host, new PreviewWriter(host, pages, transcoder, pictures));
     host.services().timeline().onNotices(worker);
-    role.run(EntryCodec.QUOTE_FORMAT, worker);
+    role.run(worker);
   }
 
   @Override

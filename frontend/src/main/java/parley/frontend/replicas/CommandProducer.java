@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +55,7 @@ public final class CommandProducer {
 
   private final long producerId;
   private final int submissionBytesMax;
-  private final IntSupplier logFormat;
+
   private final Delay delay;
   private final LongConsumer onIssued;
   private final ArrayDeque<CommandLane> lanes = new ArrayDeque<>();
@@ -96,18 +95,14 @@ public final class CommandProducer {
   /**
    * @param producerId the id of this frontend process
    * @param submissionBytesMax the limit for an encoded submission; one command always fits
-   * @param logFormat see {@link Replicas#logFormat}
    * @param onIssued takes the last sequence of each new submission, before that is sent
    */
   public CommandProducer(
-      long producerId,
-      int submissionBytesMax,
-      IntSupplier logFormat,
-      Delay delay,
-      LongConsumer onIssued) {
+      long producerId, int submissionBytesMax, Delay delay, LongConsumer onIssued) {
+
     this.producerId = producerId;
     this.submissionBytesMax = submissionBytesMax;
-    this.logFormat = logFormat;
+
     this.delay = delay;
     this.onIssued = onIssued;
   }
@@ -175,7 +170,7 @@ public final class CommandProducer {
     while (!lanes.isEmpty() && commands.size() < SUBMISSION_COMMANDS) {
       CommandLane lane = lanes.peek();
       Entry entry = lane.peek(producerId, nextSequence + commands.size());
-      byte[] encoded = EntryCodec.encode(List.of(entry), logFormat.getAsInt());
+      byte[] encoded = EntryCodec.encode(List.of(entry));
       if (!commands.isEmpty() && entries.size() + encoded.length > submissionBytesMax) {
         break;
       }

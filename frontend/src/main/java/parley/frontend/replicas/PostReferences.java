@@ -9,13 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.frontend.error.Requester;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.More;
@@ -30,11 +28,8 @@ import parley.proto.store.Profile;
  * Looks up the references of posts and edits before they enter the log. These are the users whom a
  * text mentions, and the authors and rules of the posts that a post answers and quotes. It knows
  * everything that was committed before. Owned by the loop.
- *
- * @param logFormat see {@link Replicas#logFormat}
  */
-public record PostReferences(
-    ReadIndex reads, ReplicaReader replicas, IntSupplier logFormat, CommandProducer producer) {
+public record PostReferences(ReadIndex reads, ReplicaReader replicas, CommandProducer producer) {
   /** The mentions of this many posts fit into one question. */
   static final int POSTS_MAX = Queries.PROFILES_MAX / TextLinks.NAMES_MAX;
 
@@ -93,16 +88,7 @@ public record PostReferences(
       Origin origin,
       Requester requester,
       Consumer<CommandLane.Found> then) {
-    reads.whenCurrent(
-        requester,
-        () -> {
-          // Read the format only now. A frontend that has just started does not know it earlier.
-          if (logFormat.getAsInt() < EntryCodec.CONVERSATION_FORMAT) {
-            then.accept(new CommandLane.Found(commands, Optional.empty()));
-          } else {
-            new Search(commands, origin, requester, then).start();
-          }
-        });
+    reads.whenCurrent(requester, () -> new Search(commands, origin, requester, then).start());
   }
 
   /** Looks up the references of some commands: first users, then groups, then answered posts. */
@@ -229,12 +215,9 @@ public record PostReferences(
         }
         More placed =
             more.withReplyTo(place.index(), place.author())
-                .withRoot(logFormat.getAsInt() < EntryCodec.POLICY_FORMAT ? 0 : thread.getRoot())
+                .withRoot(thread.getRoot())
                 .withQuoteOf(quoted.index(), quoted.author());
-        Command.Post linked =
-            logFormat.getAsInt() < EntryCodec.SAFEGUARD_FORMAT
-                ? post
-                : post.withParent(place.index());
+        Command.Post linked = post.withParent(place.index());
         complete.add(fitting(linked, placed.withMentions(mentions(post.text())), origin.group()));
       }
       then.accept(new CommandLane.Found(complete, Optional.empty()));

@@ -141,12 +141,13 @@ final class QuestionQueue {
 
   private void send(Question<?, ?> first) {
     List<Integer> hosts = replicas.answering(preferredHost.getAsInt());
+    hosts.removeIf(each -> !replicas.understands(each, first.request));
     if (hosts.isEmpty()) {
       first.retry();
       return;
     }
     if (!first.damagedHosts.isEmpty()) {
-      hosts = hosts.stream().filter(host -> !first.damagedHosts.contains(host)).toList();
+      hosts = hosts.stream().filter(each -> !first.damagedHosts.contains(each)).toList();
       if (hosts.isEmpty()) {
         first.onDataLoss();
         return;
@@ -160,7 +161,10 @@ final class QuestionQueue {
         && batch.size() < QueryLane.BATCH_MAX
         && weight < BATCH_WEIGHT
         && posts < BATCH_POSTS) {
-      Question<?, ?> next = waiting.pollIf(first.caller(), question -> question.mayShare);
+      Question<?, ?> next =
+          waiting.pollIf(
+              first.caller(),
+              question -> question.mayShare && replicas.understands(host, question.request));
       if (next == null) {
         break;
       }

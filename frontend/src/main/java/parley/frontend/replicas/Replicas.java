@@ -1,5 +1,6 @@
 package parley.frontend.replicas;
 
+import com.google.protobuf.Message;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.loop.FrontendLoop;
 import parley.log.EntryCodec;
+import parley.log.NeededFormat;
 import parley.proto.store.StatusUpdate;
 import parley.proto.store.StoreGrpc;
 import parley.proto.store.WatchRequest;
@@ -27,9 +29,6 @@ public final class Replicas {
   private static final int TICK_MS = 200;
   private static final int RETRY_MS = 150;
 
-  /** Release 1.1 cannot open a log of this format. */
-  private static final int AFTER_1_1_FORMAT = EntryCodec.SECOND_FACTOR_FORMAT + 1;
-
   private final FrontendLoop loop;
   private final int ownHost;
   private final long silentNanos;
@@ -42,7 +41,7 @@ public final class Replicas {
   private final ClusterTime time;
   private List<Integer> hosts;
   private boolean hasHeardPrimary;
-  private int logFormat;
+  private int logFormat = EntryCodec.FLOOR_FORMAT;
 
   /**
    * The primary, as a replica has reported it.
@@ -123,7 +122,9 @@ public final class Replicas {
     return watches.values().stream()
         .filter(
             watch ->
-                isAlive(watch.host) && watches.containsKey(watch.statusUpdate.getPrimaryHost()))
+                isAlive(watch.host)
+                    && watch.hasFloor()
+                    && watches.containsKey(watch.statusUpdate.getPrimaryHost()))
         .map(
             watch ->
                 new Primary(
@@ -145,37 +146,32 @@ public final class Replicas {
     return watch.statusUpdate != null && !watch.gone && watch.silence() < silentNanos;
   }
 
-  /**
-   * Returns the replicas that can answer this frontend's queries: those of release 1.2 and newer.
-   * The preferred one comes first, even if it is silent.
-   */
-  public List<Integer> answering(int preferred) {
+  /** Returns the replicas to ask. The preferred one comes first, even if it is silent. */
+  List<Integer> answering(int preferred) {
     List<Integer> answering = new ArrayList<>(hosts.size());
     for (int host : hosts) {
-      if ((host == preferred || isAlive(host))
-          && (batches(host) || logFormat >= AFTER_1_1_FORMAT)) {
+      if (host == preferred || isAlive(host)) {
         answering.add(host == preferred ? 0 : answering.size(), host);
       }
     }
     return answering;
   }
 
-  /** Returns whether some living replica can answer this frontend's queries. */
-  public boolean canAnswer() {
-    return logFormat >= AFTER_1_1_FORMAT
-        || hosts.stream().anyMatch(host -> isAlive(host) && batches(host));
+  /** Returns whether a replica's release knows all fields of a query. Another would ignore some. */
+  boolean understands(int host, Message query) {
+    StatusUpdate status = watches.get(host).statusUpdate;
+    int known = Math.max(logFormat, status == null ? 0 : status.getKnownFormat());
+    return known >= EntryCodec.FORMAT || known >= NeededFormat.of(query);
   }
 
-  /** Returns whether the replica is newer than release 1.1. */
-  private boolean batches(int host) {
-    StatusUpdate statusUpdate = watches.get(host).statusUpdate;
-    return statusUpdate != null && statusUpdate.getBatches();
-  }
-
-  /** Returns whether the replica is the primary, or has heard from one lately. */
+  /**
+   * Returns whether the replica is the primary, or has heard from one lately. Neither counts until
+   * its log has risen to the floor.
+   */
   public boolean isFresh(int host) {
     Watch watch = watches.get(host);
     return isAlive(host)
+        && watch.hasFloor()
         && watch.statusUpdate.getPrimaryHost() != 0
         && watch.silence() + TimeUnit.MILLISECONDS.toNanos(watch.statusUpdate.getPrimarySilentMs())
             < silentNanos;
@@ -219,8 +215,8 @@ public final class Replicas {
   }
 
   /**
-   * Returns the newest format of the log that a replica has reported. Commands may use all of its
-   * fields. It only grows.
+   * Returns the newest format of the log that a replica has reported, and at least the floor.
+   * Commands may use all of its fields. It only grows.
    */
   public int logFormat() {
     return logFormat;
@@ -283,6 +279,11 @@ public final class Replicas {
         call.cancel("the replica is silent");
         reopenSoon();
       }
+    }
+
+    /** No frontend serves below the floor, so no other code asks for an older format (R18). */
+    boolean hasFloor() {
+      return statusUpdate.getFormat() >= EntryCodec.FLOOR_FORMAT;
     }
 
     long silence() {

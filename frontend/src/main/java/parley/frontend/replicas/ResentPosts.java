@@ -72,17 +72,14 @@ public final class ResentPosts {
                                 && message.key().equals(key))));
   }
 
-  /**
-   * Finds the last post or message of a writer, and waits until this frontend has applied it. The
-   * answer is empty from a replica of release 1.5 or older.
-   */
-  public static Query<Optional<LookupReply.LastWrite>> lastWrite(String author, long writer) {
+  /** Finds the last post or message of a writer, and waits until this frontend has applied it. */
+  public static Query<LookupReply.LastWrite> lastWrite(String author, long writer) {
     return new Lookup()
         .writer(author, writer)
         .as(any -> Reader.HOST)
         .flatMap(
             found -> Queries.whenApplied(found.reply().getLastWrite().getIndex(), found.reply()))
-        .map(reply -> Optional.of(reply.getLastWrite()).filter(any -> reply.hasLastWrite()));
+        .map(LookupReply::getLastWrite);
   }
 
   /** Reads posts of any audience by their indexes. */

@@ -10,8 +10,6 @@ import parley.frontend.delivery.AppliedRun;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.loop.FrontendLoop;
-import parley.log.CommunitySettings;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.store.CommunityReply;
 import parley.proto.store.CommunityRequest;
@@ -100,15 +98,6 @@ public final class TimelineTail {
   private void maybeBegin(int host) {
     long index = replicas.appliedIndex(host);
     Runnable then = replicas.isFresh(host) ? () -> begin(host, index) : () -> {};
-    if (replicas.logFormat() >= EntryCodec.COMMUNITY_FORMAT) {
-      maybeAskSettings(host, index, then);
-    } else {
-      timeline.learn(CommunitySettings.OPEN, 0);
-      then.run();
-    }
-  }
-
-  private void maybeAskSettings(int host, long index, Runnable then) {
     if (asking) {
       return;
     }

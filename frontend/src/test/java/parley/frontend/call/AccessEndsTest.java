@@ -33,7 +33,6 @@ import parley.frontend.fake.TestClient;
 import parley.frontend.fake.TestClient.ChatStream;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.ListUsersResponse;
 import parley.proto.v1.ParleyGrpc;
@@ -363,20 +362,6 @@ class AccessEndsTest {
     store.withholdSettings(false);
     assertRefused(Code.UNAUTHENTICATED, MEMBERS_ONLY, failure(page));
     assertRefused(Code.PERMISSION_DENIED, MEMBERS_ONLY, chat.end());
-  }
-
-  @Test
-  void communityIsOpenWithoutAQuestionUntilAllHostsKnowIt() {
-    store.setFormat(EntryCodec.COMMUNITY_FORMAT - 1);
-    ParleyClient stranger = cluster.parleyClient(1);
-    assertThat(listUsers(stranger, "").getUsersCount()).isOne();
-
-    store.setFormat(EntryCodec.COMMUNITY_FORMAT);
-    close();
-    assertRefused(Code.UNAUTHENTICATED, MEMBERS_ONLY, () -> listUsers(stranger, ""));
-    store.setCommunity(false, Joiners.ANYBODY);
-    assertThat(listUsers(stranger, "").getUsersCount()).isOne();
-    assertThat(store.calls("Community")).isZero();
   }
 
   private static ListUsersResponse listUsers(ParleyClient client, String pageToken) {

@@ -12,7 +12,6 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
 
@@ -57,16 +56,10 @@ class CommandSenderTest {
   }
 
   @Test
-  void operatorMakesDeedsOnceAllHostsKnowThem() {
-    store.setFormat(EntryCodec.COMMUNITY_FORMAT - 1);
+  void operatorMakesDeedsButPostsInAUsersName() {
     store.signUp("carol");
-    ParleyClient operator = cluster.operator(2);
+    ParleyClient operator = cluster.operator(3);
     operator.deletePost("carol", store.post("carol", "rude"));
-    assertThat(lastSender()).isEmpty();
-
-    store.setFormat(EntryCodec.COMMUNITY_FORMAT);
-    operator = cluster.operator(3);
-    operator.deletePost("carol", store.post("carol", "rude again"));
     assertThat(lastSender()).isEqualTo(Deed.host(3));
     operator.post("carol", "in her name", "1");
     assertThat(lastSender()).isEmpty();

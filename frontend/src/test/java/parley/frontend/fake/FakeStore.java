@@ -51,6 +51,7 @@ import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
+import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.log.TokenRights;
@@ -153,7 +154,7 @@ public final class FakeStore implements AutoCloseable {
   private Supplier<Duration> questionTime = () -> Duration.ZERO;
   private final Map<String, Runnable> beforeNext = new HashMap<>();
 
-  private volatile boolean isRelease11;
+  private final Set<Integer> ofLastRelease = new HashSet<>();
   private int roundTrips;
   private long timeMs;
   private int format = EntryCodec.FORMAT;
@@ -375,9 +376,10 @@ public final class FakeStore implements AutoCloseable {
     timeline.lookAtMost(entries);
   }
 
-  /** Sets whether replicas report their status as release 1.1 does. */
-  public synchronized void useRelease11(boolean uses) {
-    isRelease11 = uses;
+  /** From now on exactly these replicas report their status as the previous release does. */
+  public synchronized void useLastRelease(Integer... some) {
+    ofLastRelease.clear();
+    ofLastRelease.addAll(List.of(some));
     pump();
   }
 
@@ -576,6 +578,26 @@ public final class FakeStore implements AutoCloseable {
     long sequence = state.nextSequence(OPERATORS_PRODUCER);
     Entry entry = new Entry(OPERATORS_PRODUCER, sequence, true, deed, group, command);
     return done(command, timeline.apply(List.of(entry)).results().get(0));
+  }
+
+  /** Commits a sheet's post to a group as hosts did before there were waiting lists. */
+  public long commitOlderSheet(GroupRef group, Command template) {
+    Command.Post post = (Command.Post) template;
+    More more = More.decode(post.more());
+    Poll poll = more.poll().orElseThrow().with(sheet -> sheet.clearWaitingList().clearReminds());
+    Command.Post bare =
+        new Command.Post(
+            post.author(),
+            post.text(),
+            0,
+            0,
+            false,
+            Command.PostKey.NONE,
+            post.timeMs(),
+            ByteString.EMPTY,
+            0,
+            0);
+    return commitIn(group, Deed.NONE, bare.with(more.withPoll(poll)));
   }
 
   /** Returns who has sent the command at this index for somebody else. */
@@ -786,7 +808,7 @@ public final class FakeStore implements AutoCloseable {
       boolean isCutOff = cutOffAt != Long.MAX_VALUE;
       return StatusUpdate.newBuilder()
           .setHost(id)
-          .setBatches(!isRelease11)
+          .setKnownFormat(ofLastRelease.contains(id) ? 0 : EntryCodec.FORMAT)
           .setEpoch(misleads ? epoch + 1 : epoch)
           .setPrimaryHost(primary)
           .setServing(candidate == 0 && primary == id)

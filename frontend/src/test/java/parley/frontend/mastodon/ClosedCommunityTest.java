@@ -19,7 +19,6 @@ import parley.frontend.fake.TestWebSocket;
 import parley.frontend.oauth.App;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 
 /**
@@ -101,22 +100,6 @@ class ClosedCommunityTest extends MastodonTest {
       assertThat(fields(app.get("/api/v1/instance/extended_description"), "content")).isEmpty();
       assertThat(fields(app.get("/api/v1/notifications/requests/merged"), "merged"))
           .isEqualTo("true");
-    }
-  }
-
-  @Test
-  void appsWorkAsBeforeUntilAllHostsKnowCommunities() throws Exception {
-    try (FakeCluster upgrading = new FakeCluster()) {
-      upgrading.store().setFormat(EntryCodec.COMMUNITY_FORMAT - 1);
-      String[] token = {"authorization", "Bearer " + upgrading.store().signUp("alice")};
-      upgrading.store().createUsers("bob");
-      Browser app = upgrading.browser(1);
-      assertThat(fields(app.get("/api/v1/instance"), "title", "registrations"))
-          .isEqualTo("Parley true");
-      assertThat(app.get("/api/v1/blocks", token).body()).isEqualTo("[]");
-      assertThat(app.get("/api/v1/notifications", token).body()).isEqualTo("[]");
-      assertThat(refusal(app.send("POST /api/v1/accounts/2/block", "", token)))
-          .startsWith("422 Not all hosts run this release yet");
     }
   }
 

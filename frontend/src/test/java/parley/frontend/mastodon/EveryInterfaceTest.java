@@ -9,7 +9,6 @@ import com.google.gson.Gson;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
@@ -32,7 +31,6 @@ import parley.frontend.fake.Simulation;
 import parley.frontend.fake.TestClient;
 import parley.frontend.mastodon.entities.QuoteEntities;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.EditScheduledPostRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -249,19 +247,6 @@ class EveryInterfaceTest extends MastodonTest {
     finish(stream);
 
     assertThat(ownPosts()).hasSize(4).allMatch(Post::getUnlisted);
-  }
-
-  @Test
-  void aFeatureThatWaitsForAllHostsNamesItself() {
-    try (FakeCluster upgrading = new FakeCluster()) {
-      upgrading.store().setFormat(EntryCodec.PROTECTED_FORMAT);
-      ParleyClient ann = upgrading.parleyClient(1, "Bearer " + upgrading.store().signUp("ann"));
-
-      ParleyClient.assertRefused(
-          Status.Code.FAILED_PRECONDITION,
-          "second factor",
-          () -> ann.call(ParleyGrpc.getCreateAuthenticatorSecretMethod(), "user: 'ann'"));
-    }
   }
 
   private String result(Way way, String draft) throws Exception {

@@ -16,10 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.RecordKind;
 import parley.log.ScheduledPosts;
@@ -357,20 +355,5 @@ class PostPoliciesTest extends MastodonTest {
 
     json(alice, "DELETE" + STATUS + first);
     assertThat(limit(further, "NOBODY").statusCode()).isEqualTo(200);
-  }
-
-  @Test
-  void duringAnUpgradeOnlyALimitIsRefused() throws Exception {
-    try (FakeCluster old = new FakeCluster()) {
-      old.store().setFormat(EntryCodec.POLICY_FORMAT - 1);
-      MastodonTest app = new MastodonTest(old) {};
-      old.store().createGroup("class5b", "alice");
-      String id = fields(app.json(app.alice, CREATE, "status", "Tea", POLICY, "public"), "id");
-      app.json(app.alice, "PUT" + STATUS + id, "status", "Green tea", POLICY, "public");
-      app.json(app.alice, CREATE, "status", "@class5b Tea", POLICY, "nobody");
-
-      assertThat(refusal(app.as(app.alice, CREATE, "status", "Tea", POLICY, "nobody")))
-          .startsWith("422 Not all hosts");
-    }
   }
 }

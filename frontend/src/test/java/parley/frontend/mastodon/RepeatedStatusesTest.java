@@ -16,9 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import parley.frontend.fake.Browser;
+import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.testing.Sampled;
 
 /** Alice's app repeats each kind of status without an idempotency key. */
@@ -56,7 +59,11 @@ class RepeatedStatusesTest extends MastodonTest {
   }
 
   private CompletableFuture<HttpResponse<String>> begin(int host, String token, String form) {
-    var browser = cluster.browser(host);
+    return begin(cluster.browser(host), token, form);
+  }
+
+  private static CompletableFuture<HttpResponse<String>> begin(
+      Browser browser, String token, String form) {
     var request =
         browser
             .request(STATUSES)
@@ -206,13 +213,18 @@ class RepeatedStatusesTest extends MastodonTest {
   }
 
   @Test
-  void aReplicaOfTheLastReleaseLosesNoStatus() {
-    store.alterLookups(request -> request.toBuilder().clearWriter().build());
-    for (Kind kind : List.of(Kind.PUBLIC, Kind.MESSAGE)) {
-      String first = send(1, kind);
-      moveClocks(DAY);
+  void onlyAnUpgradedReplicaIsAskedForTheLastStatus() {
+    try (FakeCluster upgrading = new FakeCluster()) {
+      upgrading.store().setFormat(EntryCodec.FLOOR_FORMAT);
+      upgrading.store().useLastRelease(1, 2, 3);
+      String token = upgrading.store().signUp("alice");
+      var status = begin(upgrading.browser(1), token, Kind.PUBLIC.form);
+      Simulation.advance(Duration.ofSeconds(1));
+      assertThat(status).isNotDone();
+      upgrading.parleyClient(1, "Bearer " + token).post("alice", "Other calls go on", "1");
 
-      assertThat(send(1, kind)).isNotEqualTo(first);
+      upgrading.store().useLastRelease(1, 2);
+      assertThat(id(status)).isEqualTo(id(begin(upgrading.browser(2), token, Kind.PUBLIC.form)));
     }
   }
 }

@@ -12,7 +12,6 @@ import parley.frontend.fake.Photos;
 import parley.frontend.fake.TestWebSocket;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 
 /** What scoped tokens can do behind the gate, and how an administrator ends a member's tokens. */
@@ -137,20 +136,6 @@ class ScopesTest extends MastodonTest {
     var deeds = v1Json(alice, "GET /v1/community/deeds", "").getAsJsonObject().get("deeds");
     assertThat(fieldsOfEach(deeds, "by", "action", "user")).startsWith("alice SIGN_OUT bob");
     post(store.signIn("bob"), "Back");
-  }
-
-  @Test
-  void untilAllHostsKnowScopesThePageSaysThatTheAppGetsTheWholeAccount() throws Exception {
-    store.setFormat(EntryCodec.SCOPE_FORMAT - 1);
-    store.setStanding("alice", Standing.ADMINISTRATOR);
-    String app = fields(json("", "POST /api/v1/apps", "redirect_uris", "app://back"), "client_id");
-    String page = "/oauth/authorize?response_type=code&redirect_uri=app://back&scope=read";
-    assertThat(cluster.browser(2).get(page + "&client_id=" + app).body())
-        .contains("your whole account")
-        .doesNotContain("name=\"access\"");
-    String signIn = "{'name':'bob','password':'%s','scope':'read'}".formatted(FakeStore.PASSWORD);
-    assertThat(fields(tryV1("", "POST /v1/tokens", signIn), "reason")).isEqualTo("UPGRADE_PENDING");
-    assertThat(fields(tryV1(alice, SIGN_OUT_BOB, ""), "reason")).isEqualTo("UPGRADE_PENDING");
   }
 
   @Test

@@ -13,10 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import parley.frontend.fake.Browser;
-import parley.frontend.fake.FakeCluster;
 import parley.log.CommunitySettings.Joiners;
-import parley.log.EntryCodec;
 import parley.testing.Sampled;
 
 /** No status gets more readers than its fields, or its author's default, allow. */
@@ -79,26 +76,6 @@ class StatusAudienceTest extends MastodonTest {
 
     json(alice, UPDATE, "source[privacy]", "public");
     assertThat(visibility("status", "All")).isEqualTo("public");
-  }
-
-  @Test
-  void theDefaultWaitsForAllHostsButTheLockDoesNot() throws Exception {
-    // A running frontend never forgets a format that it has seen.
-    try (FakeCluster upgrading = new FakeCluster()) {
-      upgrading.store().setFormat(EntryCodec.PROTECTED_FORMAT);
-      String[] token = {"authorization", "Bearer " + upgrading.store().signUp("alice")};
-      Browser app = upgrading.browser(1);
-      String update = UPDATE + "?locked=true&source%5Bprivacy%5D=private";
-
-      assertThat(refusal(app.send(update, "", token)))
-          .containsIgnoringCase("not all hosts run this release yet");
-      assertThat(
-              fields(
-                  app.json("GET /api/v1/accounts/verify_credentials", "", token),
-                  "locked",
-                  "source.privacy"))
-          .isEqualTo("true public");
-    }
   }
 
   /** Clients of release 1.0 know only {@code unlisted}. */

@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Identity;
@@ -78,22 +77,6 @@ class EntitlementsTest extends SignOnFixture {
     setGroups("ann", later);
     pass(HOUR);
     assertThat(admits(link)).isEqualTo(returns);
-  }
-
-  @Test
-  void staffClaimWaitsForTheUpgrade() throws Exception {
-    cluster = provider.cluster(push, STAFF);
-    store = cluster.store();
-    store.setFormat(EntryCodec.STAFF_FORMAT - 1);
-    cluster.frontend(1);
-    cluster.frontend(2);
-    pass(MINUTE);
-    join("ann", "teachers");
-    store.setFormat(EntryCodec.STAFF_FORMAT);
-    assertThat(staff()).isEmpty();
-
-    pass(HOUR);
-    assertThat(staff()).containsExactly("ann");
   }
 
   private List<String> staff() {

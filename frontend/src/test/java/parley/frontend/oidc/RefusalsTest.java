@@ -16,7 +16,6 @@ import parley.frontend.fake.FakeProvider;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
@@ -183,23 +182,6 @@ class RefusalsTest extends SignOnFixture {
                 : provider.answer(request));
     String laptop = signIn("lea");
     pass(HOUR);
-    assertThat(List.of(works(phone), works(laptop))).containsExactly(false, true);
-    provider.disable("lea");
-    pass(HOUR);
-    assertThat(works(laptop)).isFalse();
-  }
-
-  @Test
-  void refusalsEndAccessDuringAnUpgrade() throws Exception {
-    cluster = provider.cluster(push);
-    store = cluster.store();
-    store.setFormat(EntryCodec.STRICT_FORMAT - 1);
-    cluster.frontend(1);
-    cluster.frontend(2);
-    pass(Duration.ZERO);
-    String phone = join("lea");
-    provider.revoke("lea");
-    String laptop = signIn("lea");
     assertThat(List.of(works(phone), works(laptop))).containsExactly(false, true);
     provider.disable("lea");
     pass(HOUR);

@@ -47,7 +47,6 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
-import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.Standing;
 import parley.log.TokenRights;
@@ -472,14 +471,6 @@ class SignInFlowTest {
         .contains("web.plaintext=yes")
         .doesNotContain("set-cookie");
     connection.finishAndReleaseAll();
-  }
-
-  @Test
-  void signOnWaitsForItsLogFormat() throws Exception {
-    try (FakeCluster old = provider.cluster()) {
-      old.store().setFormat(EntryCodec.SIGN_ON_FORMAT - 1);
-      assertRefused(new Visitor(old, provider, "sub-ann").open(START), 503, "upgraded");
-    }
   }
 
   @Test

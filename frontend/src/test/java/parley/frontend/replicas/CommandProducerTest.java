@@ -35,12 +35,7 @@ class CommandProducerTest {
   private final List<Runnable> timers = new ArrayList<>();
   private final ArrayDeque<Runnable> questions = new ArrayDeque<>();
   private final CommandProducer producer =
-      new CommandProducer(
-          5,
-          BYTES_MAX,
-          () -> EntryCodec.FORMAT,
-          (delayMs, task) -> timers.add(task),
-          sequence -> {});
+      new CommandProducer(5, BYTES_MAX, (delayMs, task) -> timers.add(task), sequence -> {});
 
   private static Command.Post post(String author, int number) {
     return new Command.Post(author, Integer.toString(number), 0, 0, false);

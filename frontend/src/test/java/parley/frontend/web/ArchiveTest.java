@@ -31,8 +31,6 @@ import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeConverter;
@@ -42,7 +40,6 @@ import parley.frontend.mail.AddressBook;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.More;
@@ -463,15 +460,6 @@ class ArchiveTest {
     assertThatThrownBy(() -> download(ann, signingOut))
         .hasMessageContaining("the connection closed");
     assertThat(received.toString(UTF_8)).contains("posts.json").doesNotContain(END_OF_DIRECTORY);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {EntryCodec.TALK_FORMAT, EntryCodec.RECORD_FORMAT})
-  void worksDuringAnUpgrade(int format) throws Exception {
-    store.post("ann", "old");
-    store.setFormat(format);
-
-    assertThat(values(archive().get("posts.json"), "text")).containsExactly("old");
   }
 
   private HttpResponse<byte[]> withPassword(String user, String password, BodyHandler<byte[]> body)

@@ -35,7 +35,6 @@ import parley.frontend.pictures.PictureFile;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Standing;
@@ -447,12 +446,6 @@ class DocumentsTest {
     assertThat(fields(send("ann", "DELETE /api/v1/statuses/" + post, ""), "media_attachments"))
         .isEqualTo("[]");
     assertThat(((Command.RemovePost) store.command(store.index())).keepsPictures()).isFalse();
-  }
-
-  @Test
-  void uploadsWaitForTheUpgradeOfAllHosts() throws Exception {
-    store.setFormat(EntryCodec.POLL_FORMAT - 1);
-    assertThat(fields(upload("a.pdf", PDF), "reason")).isEqualTo("UPGRADE_PENDING");
   }
 
   @Test

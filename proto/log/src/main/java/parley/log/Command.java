@@ -254,14 +254,6 @@ public sealed interface Command
     return this instanceof InTalk || this instanceof MarkRead read && read.talk() != 0;
   }
 
-  /**
-   * Returns the first log format with this kind of command. Some of its fields may need a later
-   * one.
-   */
-  default int sinceFormat() {
-    return CommandType.of(this).sinceFormat;
-  }
-
   /** Returns the component whose field has the option {@code sql_other}. */
   default Optional<Object> sqlOther() {
     return CommandType.of(this).sqlOther(this);

@@ -24,10 +24,9 @@ import parley.proto.store.TalkMessage;
  */
 final class CommandCodec {
   private final Entry.Builder message;
-  private final int format;
 
-  private CommandCodec(parley.log.Entry entry, int format) {
-    this.format = format;
+  private CommandCodec(parley.log.Entry entry) {
+
     message =
         Entry.newBuilder()
             .setProducerId(entry.producerId())
@@ -36,9 +35,7 @@ final class CommandCodec {
     if (!entry.group().isNone()) {
       message.setGroup(entry.group().message());
     }
-    if (format >= EntryCodec.PRECONDITION_FORMAT) {
-      entry.precondition().addTo(message);
-    }
+    entry.precondition().addTo(message);
     Deed deed = entry.deed();
     if (!deed.isNone()) {
       message.setBy(deed.by()).setRule(deed.rule()).setTimeMs(deed.timeMs());
@@ -209,16 +206,16 @@ final class CommandCodec {
         message.getTimeMs());
   }
 
-  /** Converts an entry to a message in a format of the log. */
-  static Entry encode(parley.log.Entry entry, int format) {
-    return new CommandCodec(entry, format).with(entry.command()).build();
+  /** Converts an entry to a message . */
+  static Entry encode(parley.log.Entry entry) {
+    return new CommandCodec(entry).with(entry.command()).build();
   }
 
   private Entry.Builder with(Command command) {
     return switch (command.commandCase()) {
       case POST ->
           command instanceof Command.Post post
-              ? message.setPost(EntryCodec.message(post, format))
+              ? message.setPost(EntryCodec.message(post))
               : of((Command.RemovedPost) command);
       case REACT -> message.setReact(EntryCodec.message((Command.React) command));
       case MUTE -> command instanceof Command.Mute mute ? of(mute) : of((Command.Block) command);
@@ -252,12 +249,11 @@ final class CommandCodec {
   }
 
   private Entry.Builder of(Command.Follow follow) {
-    Follow.Builder followed =
-        Follow.newBuilder().setFollower(follow.follower()).setFollowee(follow.followee());
-    if (format >= EntryCodec.CONVERSATION_FORMAT) {
-      followed.setTimeMs(follow.timeMs());
-    }
-    return message.setFollow(followed);
+    return message.setFollow(
+        Follow.newBuilder()
+            .setFollower(follow.follower())
+            .setFollowee(follow.followee())
+            .setTimeMs(follow.timeMs()));
   }
 
   private Entry.Builder of(Command.RemovedPost post) {
@@ -279,7 +275,7 @@ final class CommandCodec {
             .setAbout(set.profile().about())
             .setPicture(set.profile().picture().encode())
             .setDetails(set.profile().details().encode());
-    if (set.replaces() != Command.SetProfile.ANY && format >= EntryCodec.PRECONDITION_FORMAT) {
+    if (set.replaces() != Command.SetProfile.ANY) {
       profile.setReplaces(set.replaces());
     }
     return message.setSetProfile(profile);
@@ -337,8 +333,7 @@ final class CommandCodec {
     AddPicture.Builder added =
         AddPicture.newBuilder()
             .setName(add.name())
-            .setPicture(
-                (format < EntryCodec.AUDIENCE_FORMAT ? picture.reduced() : picture).message())
+            .setPicture(picture.message())
             .setAgain(add.again())
             .setTimeMs(add.timeMs());
     return message.setAddPicture(

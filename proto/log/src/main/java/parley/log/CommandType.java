@@ -43,7 +43,7 @@ final class CommandType {
 
   final CommandCase commandCase;
   final Mark.Readers readers;
-  final int sinceFormat;
+
   final Lifetime lifetime;
   final InGroup inGroup;
   final boolean isPrivate;
@@ -71,7 +71,7 @@ final class CommandType {
                 () -> new IllegalStateException("Entry in log.proto has no command " + name));
     commandCase = CommandCase.forNumber(field.getNumber());
     readers = option(LogOptions.readBy);
-    sinceFormat = option(LogOptions.sinceFormat);
+    option(LogOptions.sinceFormat); // NeededFormat relies on it.
     lifetime = Lifetime.valueOf(option(LogOptions.lifetime).name());
     inGroup = InGroup.valueOf(option(LogOptions.inGroup).name());
     isPrivate = option(LogOptions.isPrivate);

@@ -32,6 +32,12 @@ public final class EntryCodec {
   public static final int FORMAT = 37;
 
   /**
+   * The format of the previous release. A cluster serves only at this format or a later one, so
+   * only the code that reads stored data may ask for an older one (R18).
+   */
+  public static final int FLOOR_FORMAT = 36;
+
+  /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
    */
   public static final int CONVERSATION_FORMAT = 2;
@@ -212,20 +218,11 @@ public final class EntryCodec {
     return entries;
   }
 
-  /** Encodes a batch in the newest format. */
+  /** Encodes a batch. */
   public static byte[] encode(List<Entry> entries) {
-    return encode(entries, Integer.MAX_VALUE);
-  }
-
-  /**
-   * Encodes a batch in an older format. Leaves out the time of a follow, the additions to a post,
-   * the preview of an uploaded picture, a precondition and what a profile replaces if the format
-   * has none. The batch must not have anything else that the format does not know.
-   */
-  public static byte[] encode(List<Entry> entries, int format) {
     Entries.Builder message = Entries.newBuilder();
     for (Entry entry : entries) {
-      message.addEntries(CommandCodec.encode(entry, format));
+      message.addEntries(CommandCodec.encode(entry));
     }
     return message.build().toByteArray();
   }
@@ -461,27 +458,20 @@ public final class EntryCodec {
 
   /** Converts a post to a message. */
   public static Post message(Command.Post post) {
-    return message(post, Integer.MAX_VALUE);
-  }
-
-  static Post message(Command.Post post, int format) {
-    Post.Builder message =
-        Post.newBuilder()
-            .setAuthor(post.author())
-            .setText(post.text())
-            .setSeconds(post.seconds())
-            .setNanos(post.nanos())
-            .setHasTime(post.hasTime())
-            .setWriter(post.key().writer())
-            .setSequence(post.key().sequence())
-            .setScheduled(post.key().scheduled())
-            .setTimeMs(post.timeMs())
-            .setEditedMs(post.editedMs())
-            .setParent(post.parent());
-    if (!post.more().isEmpty() && format >= CONVERSATION_FORMAT) {
-      message.setMore(post.more());
-    }
-    return message.build();
+    return Post.newBuilder()
+        .setAuthor(post.author())
+        .setText(post.text())
+        .setSeconds(post.seconds())
+        .setNanos(post.nanos())
+        .setHasTime(post.hasTime())
+        .setWriter(post.key().writer())
+        .setSequence(post.key().sequence())
+        .setScheduled(post.key().scheduled())
+        .setTimeMs(post.timeMs())
+        .setEditedMs(post.editedMs())
+        .setParent(post.parent())
+        .setMore(post.more())
+        .build();
   }
 
   /** Converts a push subscription to a message. */
@@ -513,6 +503,6 @@ public final class EntryCodec {
    * @throws MalformedEntries if this release does not know the command
    */
   public static parley.proto.store.Entry message(Entry entry) {
-    return CommandCodec.encode(entry, Integer.MAX_VALUE);
+    return CommandCodec.encode(entry);
   }
 }

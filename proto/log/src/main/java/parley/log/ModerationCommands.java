@@ -39,11 +39,6 @@ public interface ModerationCommands {
     public List<String> users() {
       return List.of(name, blocked);
     }
-
-    @Override
-    public int sinceFormat() {
-      return EntryCodec.COMMUNITY_FORMAT;
-    }
   }
 
   /**
@@ -142,11 +137,9 @@ public interface ModerationCommands {
       this(index, "", "", Result.RESULT_UNSPECIFIED);
     }
 
-    /** Creates the command with as much as this log format can record. */
-    public static CloseReport of(Report report, long index, Result result, int format) {
-      return format < EntryCodec.MODERATION_FORMAT
-          ? new CloseReport(index)
-          : new CloseReport(index, report.name(), report.about(), result);
+    /** Creates the command for the report that was read at an index. */
+    public static CloseReport of(Report report, long index, Result result) {
+      return new CloseReport(index, report.name(), report.about(), result);
     }
 
     @Override

@@ -219,45 +219,6 @@ public record More(parley.proto.store.More message) {
         message.toBuilder().setAnnouncement(isAnnouncement).setCorrected(isCorrected).build());
   }
 
-  /**
-   * Returns the oldest format of the log whose hosts show the post as its author wants. A warning
-   * hides pictures in any format. Hosts may ignore the fields that do not count here.
-   */
-  public int format() {
-    if (message.getPoll().getSheet().getWaitingList()) {
-      return EntryCodec.SEASON_FORMAT;
-    }
-    if (message.getPoll().hasSheet()) {
-      boolean isNewer =
-          message.getPoll().getSheet().getManagersSeeNames()
-              || message.getPoll().getOptionsCount() < Poll.OPTIONS_MIN;
-      return isNewer ? EntryCodec.ORGANIZER_FORMAT : EntryCodec.SHEET_FORMAT;
-    }
-    if (message.getReplyPolicy() != Policy.EVERYBODY
-        || message.getQuotePolicy() != Policy.EVERYBODY) {
-      return EntryCodec.POLICY_FORMAT;
-    }
-    if (clip().isPresent()) {
-      return EntryCodec.CLIP_FORMAT;
-    }
-    if (isQuote()) {
-      return EntryCodec.QUOTE_FORMAT;
-    }
-    if (message.hasPoll() || message.getDocumentsCount() > 0) {
-      return EntryCodec.POLL_FORMAT;
-    }
-    boolean hasPictures = message.getPicturesCount() > 0;
-    if (unlisted() || message.getSensitive() && warning().isEmpty() && hasPictures) {
-      return EntryCodec.AUDIENCE_FORMAT;
-    }
-    if (hasPictures) {
-      return EntryCodec.PICTURE_FORMAT;
-    }
-    return isReply() || !mentions().isEmpty() || !warning().isEmpty()
-        ? EntryCodec.CONVERSATION_FORMAT
-        : 0;
-  }
-
   /** Returns the same additions with another answered post. */
   public More withReplyTo(long post, String author) {
     return new More(message.toBuilder().setReplyTo(post).setReplyToAuthor(author).build());

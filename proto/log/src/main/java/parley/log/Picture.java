@@ -176,11 +176,6 @@ public record Picture(
         upload, file, width, height, other, bytes, blurhash, animated, document, preview, clip);
   }
 
-  /** Returns what formats before {@link EntryCodec#AUDIENCE_FORMAT} hold of the picture. */
-  Picture reduced() {
-    return new Picture(upload, file, width, height, about, bytes);
-  }
-
   /** Returns the same picture with the index that identifies it for clients. */
   public Picture withUpload(long index) {
     return new Picture(

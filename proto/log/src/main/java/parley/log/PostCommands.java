@@ -197,10 +197,9 @@ public interface PostCommands {
       this(author, index, false);
     }
 
-    /** Deletes the post that was read at an index, in a log of this format. */
-    public static RemovePost of(Post post, long index, boolean keepsPictures, int format) {
-      boolean namesParent = format >= EntryCodec.SAFEGUARD_FORMAT && post.parent() == 0;
-      long parent = namesParent ? More.decode(post.more()).replyTo() : 0;
+    /** Deletes the post that was read at an index. */
+    public static RemovePost of(Post post, long index, boolean keepsPictures) {
+      long parent = post.parent() == 0 ? More.decode(post.more()).replyTo() : 0;
       return new RemovePost(post.author(), index, keepsPictures, parent);
     }
 

@@ -2,8 +2,7 @@ package parley.log;
 
 /**
  * Names what a frontend has taken from its caches for an entry. The state machine refuses the entry
- * if that has changed, so a write needs no read barrier. Needs {@link
- * EntryCodec#PRECONDITION_FORMAT}; older formats leave it out.
+ * if that has changed, so a write needs no read barrier.
  *
  * @param token the index of the token with which the caller has authenticated; 0 for none
  * @param defaults the index of the preferences from which a post has its defaults; 0 if its author

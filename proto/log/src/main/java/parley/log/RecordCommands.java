@@ -29,11 +29,6 @@ public interface RecordCommands {
 
     long key();
 
-    @Override
-    default int sinceFormat() {
-      return RecordKind.of(kind()).map(RecordKind::format).orElseGet(Command.super::sinceFormat);
-    }
-
     /**
      * Returns the index of the record that the sender has read, or {@link #NEW}, or {@link #ANY}.
      * If the record has changed since, the outcome is {@link Outcome#OUT_OF_SEQUENCE}: read it

@@ -78,11 +78,6 @@ public interface SheetCommands {
     }
 
     @Override
-    public int sinceFormat() {
-      return tickets.isEmpty() ? OfPost.super.sinceFormat() : EntryCodec.SEASON_FORMAT;
-    }
-
-    @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
     }
@@ -140,11 +135,6 @@ public interface SheetCommands {
           author, index, action, replaces, told, organizer.equals(author) ? "" : organizer, timeMs);
     }
 
-    /** Returns the command to send while the log has this format. */
-    public Step in(int format) {
-      return format >= EntryCodec.SEASON_FORMAT ? this : OldSheetSteps.of(this);
-    }
-
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
@@ -186,13 +176,6 @@ public interface SheetCommands {
     @Override
     public SheetAction action() {
       return OldSheetSteps.action(this);
-    }
-
-    @Override
-    public int sinceFormat() {
-      return kind.compareTo(SheetStep.Kind.RELEASE) > 0 || !by.isEmpty()
-          ? EntryCodec.ORGANIZER_FORMAT
-          : Step.super.sinceFormat();
     }
 
     @Override

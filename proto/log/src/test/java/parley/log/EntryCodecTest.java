@@ -188,29 +188,6 @@ class EntryCodecTest {
     assertThat(bytes).isEqualTo(before);
   }
 
-  /**
-   * Hosts of the release before would not come to the same bytes, and their frontends would fail.
-   */
-  @Test
-  void anOldFormatHasNothingNew() {
-    List<Entry> follow = List.of(new Entry(5, 3, new Command.Follow("ann", "bob", 0)));
-    byte[] old = EntryCodec.encode(follow, 1);
-    byte[] before = old.clone();
-    EntryCodec.writeTimes(old, 77);
-    assertThat(old).isEqualTo(before).hasSizeLessThan(EntryCodec.encode(follow).length);
-    assertThat(EntryCodec.decode(old)).isEqualTo(follow);
-
-    More german = More.NONE.withPlainFieldsOf(CreatePostRequest.newBuilder().setLanguage("de"));
-    List<Entry> post = List.of(new Entry(5, 3, reply("ann", "höi", german)));
-    List<Entry> bare = List.of(new Entry(5, 3, reply("ann", "höi", More.NONE)));
-    assertThat(EntryCodec.encode(post, 1)).isEqualTo(EntryCodec.encode(bare));
-    assertThat(EntryCodec.decode(EntryCodec.encode(post, 2))).isEqualTo(post);
-
-    List<Entry> blurred = List.of(new Entry(5, 3, new Command.AddPicture("ann", BLURRED, 0)));
-    List<Entry> plain = List.of(new Entry(5, 3, new Command.AddPicture("ann", CAT, 0)));
-    assertThat(EntryCodec.encode(blurred, 3)).isEqualTo(EntryCodec.encode(plain));
-  }
-
   @Test
   void additionsToAPostAreReadAlsoIfHalfOverwritten() {
     More more = new More(1L << 40, "bob", List.of("carol", "dora"), "spoiler");

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import parley.proto.store.LogOptions;
+import parley.proto.store.LookupRequest;
 import parley.proto.store.Mark;
 
 /** No command in log.proto lacks the marks from which erasing, limits, times and readers follow. */
@@ -76,10 +77,22 @@ class LogSchemaTest {
   }
 
   @Test
+  void aCommandOrAQueryNeedsTheFormatOfItsNewestField() {
+    assertThat(NeededFormat.of(new Command.SetStanding("ann", Standing.SUSPENDED)))
+        .isEqualTo(EntryCodec.COMMUNITY_FORMAT);
+    assertThat(NeededFormat.of(new Command.SetStanding("ann", Standing.WAITING)))
+        .isEqualTo(EntryCodec.SAFE_DEFAULTS_FORMAT);
+    LookupRequest.Builder query = LookupRequest.newBuilder().addIndexes(7);
+    assertThat(NeededFormat.of(query.build())).isZero();
+    query.getWriterBuilder().setAuthor("ann");
+    assertThat(NeededFormat.of(query.build())).isEqualTo(EntryCodec.SAFE_DEFAULTS_FORMAT);
+  }
+
+  @Test
   void aRecordCanBeWrittenFromTheFormatOfItsKindOn() {
     for (RecordKind kind : RecordKind.values()) {
       Command write = kind.drop("ann", 0, Command.RecordWrite.ANY);
-      assertThat(write.sinceFormat()).isEqualTo(kind.format());
+      assertThat(NeededFormat.of(write)).isEqualTo(kind.format());
     }
   }
 
@@ -145,7 +158,7 @@ class LogSchemaTest {
     assertThat(CommandType.of(command).files == Mark.Files.IN_MORE)
         .as("%s shows files IN_MORE", message.getName())
         .isEqualTo(hasMore);
-    assertThat(command.sinceFormat()).isLessThanOrEqualTo(EntryCodec.FORMAT);
+    assertThat(NeededFormat.of(command)).isLessThanOrEqualTo(EntryCodec.FORMAT);
     if (hasMore && !command.removed()) {
       assertThat(command).isInstanceOf(Command.Written.class);
     }

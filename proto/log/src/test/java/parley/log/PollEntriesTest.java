@@ -129,13 +129,6 @@ class PollEntriesTest {
   }
 
   @Test
-  void pollsAndDocumentsNeedTheirFormat() {
-    assertThat(List.of(More.NONE.withPoll(POLL), More.NONE.withDocuments(List.of(LETTER))))
-        .map(More::format)
-        .containsOnly(EntryCodec.POLL_FORMAT);
-  }
-
-  @Test
   void documentKeepsItsFileButIsNotAPicture() {
     assertThat(Picture.shownBy(post(BOTH))).containsExactly(LETTER).allMatch(Picture::document);
     assertThat(BOTH.pictures()).isEmpty();

@@ -33,6 +33,7 @@ import parley.common.config.OperatorKey;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
 import parley.common.config.SetupHost;
+import parley.common.host.FormatLimit;
 import parley.common.host.PictureFolder;
 import parley.common.host.UpgradeBackup;
 import parley.common.tls.HostAddresses;
@@ -45,7 +46,7 @@ import parley.coordinator.zookeeper.ServiceRegistry;
 import parley.coordinator.zookeeper.SessionFile;
 import parley.coordinator.zookeeper.WriteProof;
 import parley.coordinator.zookeeper.ZooKeeperClient;
-import parley.log.EntryCodec;
+import parley.proto.replication.Identity.Backup;
 import parley.timelineservice.backup.ContinuousBackups;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
@@ -55,6 +56,7 @@ import parley.timelineservice.paxos.Write;
 import parley.timelineservice.pictures.PictureKeeper;
 import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.replica.Disk;
+import parley.timelineservice.replica.FormatAgreement;
 import parley.timelineservice.replica.Halt;
 import parley.timelineservice.replica.Identity;
 import parley.timelineservice.replica.PeerCheck;
@@ -73,6 +75,7 @@ import parley.timelineservice.rpc.RpcThreads;
 import parley.timelineservice.rpc.StateDownload;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.PeerCheckStorage.LogFingerprint;
+import parley.timelineservice.state.StateMachine;
 import parley.timelineservice.state.community.Community;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.files.StorageFailure;
@@ -173,14 +176,14 @@ final class TimelineService {
             config.voters(),
             Maps.filterValues(config.liveHosts(), Host::observes).keySet(),
             core.cluster(),
-            Math.min(EntryCodec.FORMAT, settings.formatMax()),
+            FormatLimit.of(config),
             storage,
             halt);
     new DataOwner(self.id(), process.folder().timeline(), admitted).verify(peerCheck);
     Supplier<Stopwatch> sinceFirstAnswer = Suppliers.memoize(Stopwatch::createStarted);
     peerCheck.awaitAllAnswersUntil(
         () -> sinceFirstAnswer.get().elapsed(TimeUnit.MILLISECONDS) >= LATE_ANSWER_MS);
-    holdFormatForBackup(process, storage.timeline().format(), peerCheck);
+    holdFormatForBackup(process, storage.timeline(), peerCheck.formats());
     ClusterClock clock =
         new ClusterClock(self.id(), config.voters(), System::currentTimeMillis, System::nanoTime);
 
@@ -276,26 +279,26 @@ final class TimelineService {
   }
 
   /** Keeps the log's format until the {@link UpgradeBackup} is made, if this host makes backups. */
-  private static void holdFormatForBackup(HostProcess process, int logFormat, PeerCheck peerCheck)
-      throws IOException {
+  private static void holdFormatForBackup(
+      HostProcess process, StateMachine timeline, FormatAgreement formats) throws IOException {
     Settings settings = process.config().settings();
     UpgradeBackup backup = new UpgradeBackup(process.folder().path());
-    boolean canRise =
-        logFormat > 0 && logFormat < Math.min(EntryCodec.FORMAT, settings.formatMax());
+    boolean isNew = timeline.format() == 0 && timeline.appliedIndex() == 0;
+    boolean canRise = !isNew && timeline.format() < FormatLimit.of(process.config());
     boolean votes = process.config().voters().contains(process.arguments().hostId());
     if (!canRise || !votes || !settings.backup().isOn()) {
       backup.release();
       return;
     }
     backup.request();
-    peerCheck.offerFormat(logFormat);
+    formats.awaitBackup(timeline.format());
     ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(
             new ThreadFactoryBuilder().setNameFormat("upgrade").setDaemon(true).build());
     timer.scheduleWithFixedDelay(
         () -> {
           if (!backup.isRequested()) {
-            peerCheck.offerFormat(EntryCodec.FORMAT);
+            formats.onBackupMade();
             timer.shutdown();
           }
         },
@@ -368,7 +371,7 @@ final class TimelineService {
     int self = process.arguments().hostId();
     ClusterConfig config = process.config();
     Settings settings = config.settings();
-    int format = Math.min(EntryCodec.FORMAT, settings.formatMax());
+    var offer = new FormatAgreement.Offer(FormatLimit.of(config), Backup.NONE);
     return new StateCopy(
         config.voters().stream().filter(host -> host != self).toList(),
         (host, incarnation, fromPrimary) ->
@@ -377,7 +380,7 @@ final class TimelineService {
                 access,
                 RpcSettings.maxMessageBytes(settings.batchBytesMax(), settings.pipelineDepth()),
                 new Identity(
-                    self, incarnation, config.voters(), 0, format, new LogFingerprint(0, 0, 0)),
+                    self, incarnation, config.voters(), 0, offer, new LogFingerprint(0, 0, 0)),
                 StateCopy.COMMANDS_MIN,
                 fromPrimary),
         incarnations,

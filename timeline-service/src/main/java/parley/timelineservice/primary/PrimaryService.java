@@ -135,7 +135,7 @@ public final class PrimaryService {
     presence.tick(nanos / 1_000_000);
   }
 
-  /** Raises the format of the log if all hosts know a newer one (R18). */
+  /** Raises the format of the log if the hosts agree on a newer one (R18). */
   public void onCommonFormat(int format) {
     if (format > Math.max(timeline.format(), raisedTo)) {
       raisedTo = format;

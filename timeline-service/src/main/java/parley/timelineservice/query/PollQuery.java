@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Poll;
 import parley.log.PostingKind;
@@ -87,7 +86,7 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     List<Integer> totals = closing.map(Closing::getTotalsList).orElse(sheet.totals());
     PollResults.Builder results =
         PollResults.newBuilder()
-            .setCorrectable(reads.format() >= EntryCodec.ORGANIZER_FORMAT)
+            .setCorrectable(true)
             .setOrganizes(rights.organizes())
             .setManagesAnswers(rights.managesAnswers())
             .setClosed(closing.isPresent())

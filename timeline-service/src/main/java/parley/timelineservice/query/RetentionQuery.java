@@ -303,7 +303,7 @@ public final class RetentionQuery {
       page.addDeletions(
           message(GroupRef.NONE, RecordKind.ANSWER_NAME.drop(name.owner(), name.key(), index)));
     } else if (command instanceof Command.Post post && !isPinned(found) && !isOpenPoll(found)) {
-      long parent = Command.RemovePost.of(post, index, false, reads.format()).parent();
+      long parent = Command.RemovePost.of(post, index, false).parent();
       page.addDeletions(
           message(
               found.entry().group().at(index),

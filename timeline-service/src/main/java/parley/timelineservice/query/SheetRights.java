@@ -1,7 +1,6 @@
 package parley.timelineservice.query;
 
 import parley.log.Entry;
-import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.Poll;
 import parley.timelineservice.state.members.Users;
@@ -19,9 +18,7 @@ record SheetRights(boolean organizes, boolean seesNames) {
       return NONE;
     }
     boolean isAuthor = reads.community().users().id(post.command().user()) == caller;
-    boolean manages =
-        reads.format() >= EntryCodec.ORGANIZER_FORMAT
-            && visibility.role(post.group().id()) == GroupRole.MANAGER;
+    boolean manages = visibility.role(post.group().id()) == GroupRole.MANAGER;
     return Poll.in(post.command())
         .flatMap(Poll::sheet)
         .map(

@@ -32,9 +32,6 @@ final class SheetStepQuery {
   /** No event reports a deleted author or a repaired post. */
   private static final long RECHECK_MS = Duration.ofDays(1).toMillis();
 
-  /** Nor does one report that all hosts are upgraded. */
-  private static final long UPGRADE_RECHECK_MS = Duration.ofMinutes(1).toMillis();
-
   private final LookupRequest request;
   private final TimelineReads reads;
   private final Sheets sheets;
@@ -98,12 +95,8 @@ final class SheetStepQuery {
         .map(TimelineReads.IndexedEntry::entry);
   }
 
-  private boolean listsSheets() {
-    return reads.format() >= EntryCodec.ORGANIZER_FORMAT;
-  }
-
   private long recheckMs() {
-    return request.getNowMs() + (listsSheets() ? RECHECK_MS : UPGRADE_RECHECK_MS);
+    return request.getNowMs() + RECHECK_MS;
   }
 
   /**
@@ -123,9 +116,7 @@ final class SheetStepQuery {
       return SheetReply.newBuilder();
     }
     SheetWork first = new SheetWork(open.get().command().user(), post, freed(List.of()), 0);
-    return listsSheets()
-        ? due(first, open.get().group().at(post))
-        : SheetReply.newBuilder().setDueMs(recheckMs());
+    return due(first, open.get().group().at(post));
   }
 
   private static boolean endsBeforeEvent(Poll poll) {
@@ -135,7 +126,7 @@ final class SheetStepQuery {
 
   private Optional<SheetWork> notice(Poll poll, long reminderMs) {
     long nowMs = request.getNowMs();
-    boolean isOpen = listsSheets() && nowMs < poll.closesMs();
+    boolean isOpen = nowMs < poll.closesMs();
     return notices
         .changes(poll.sheet().orElseThrow())
         .or(
@@ -233,7 +224,6 @@ final class SheetStepQuery {
 
   private SheetReply.Builder due(SheetWork step, GroupRef group) {
     return SheetReply.newBuilder()
-        .setStep(
-            EntryCodec.message(new Entry(0, 0, false, Deed.NONE, group, step.in(reads.format()))));
+        .setStep(EntryCodec.message(new Entry(0, 0, false, Deed.NONE, group, step)));
   }
 }

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.PostingKind;
 import parley.proto.store.LookupRequest;
@@ -167,10 +166,7 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
       return visibility.readsGroupsOf((int) key);
     }
     long post = PostingKind.TALK.has(key) ? 0 : PostingKind.behind(key);
-    return post == 0
-        || post > reads.appliedIndex()
-        || reads.community().groups().created() == 0 && reads.format() < EntryCodec.PROTECTED_FORMAT
-        || visibility.isIn(groupAt(post).at(post));
+    return post == 0 || post > reads.appliedIndex() || visibility.isIn(groupAt(post).at(post));
   }
 
   /** Tries the lasting commands first, because they are cached. */

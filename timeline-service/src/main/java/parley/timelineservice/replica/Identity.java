@@ -10,7 +10,6 @@ import parley.timelineservice.state.PeerCheckStorage;
  *
  * @param voters the hosts that vote, as its hosts file names them
  * @param cluster the digest of the founders' record; 0 while it is unknown
- * @param format the newest format of the log that it knows
  * @param fingerprint of the log on its disk
  */
 public record Identity(
@@ -18,7 +17,7 @@ public record Identity(
     long incarnation,
     SortedSet<Integer> voters,
     long cluster,
-    int format,
+    FormatAgreement.Offer offer,
     PeerCheckStorage.LogFingerprint fingerprint) {
 
   public Identity {

@@ -1,6 +1,5 @@
 package parley.timelineservice.replica;
 
-import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +14,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.timelineservice.state.PeerCheckStorage;
@@ -35,14 +33,14 @@ public final class PeerCheck {
   /** The record count that marks an incarnation whose successor votes. It survives restarts. */
   private static final long REPLACED = Long.MAX_VALUE;
 
-  /** Hosts recognize an objection by these words, so they must stay as older releases have them. */
+  /** Hosts of two releases recognize an objection by these words, so they must stay. */
   private static final String OTHER_HISTORY = "hold different timelines";
 
   private final int host;
   private final long incarnation;
   private final SortedSet<Integer> voters;
   private final Set<Integer> observers;
-  private final int format;
+  private final FormatAgreement formats;
   private final PeerCheckStorage storage;
   private final Halt halt;
 
@@ -52,13 +50,7 @@ public final class PeerCheck {
   /** The objection to each host that has answered; empty if there is none. */
   private final Map<Integer, Optional<String>> verdicts = new ConcurrentSkipListMap<>();
 
-  /** The newest format of the log that each other host knows. */
-  private final Map<Integer, Integer> formats = new ConcurrentHashMap<>();
-
   private volatile long cluster;
-
-  /** The newest format that this host lets the log use now. */
-  private volatile int offeredFormat;
 
   /** Holds a start back until each peer has had time to tell how many records it remembers. */
   private volatile BooleanSupplier isGraceOver = () -> true;
@@ -99,8 +91,7 @@ public final class PeerCheck {
     this.voters = new TreeSet<>(voters);
     this.observers = observers;
     this.cluster = cluster;
-    this.format = format;
-    offeredFormat = format;
+    formats = new FormatAgreement(host, this.voters, observers, format);
     this.storage = storage;
     this.halt = halt;
     recordsFound = storage.fingerprint().durableRecords();
@@ -158,6 +149,11 @@ public final class PeerCheck {
             .formatted(other, check.label());
   }
 
+  /** Returns what the hosts have said about the log's format. */
+  public FormatAgreement formats() {
+    return formats;
+  }
+
   long incarnation() {
     return incarnation;
   }
@@ -178,7 +174,8 @@ public final class PeerCheck {
 
   /** Returns the identity to tell another replica first. */
   public Identity introduction() {
-    return new Identity(host, incarnation, voters, cluster, offeredFormat, storage.fingerprint());
+    return new Identity(
+        host, incarnation, voters, cluster, formats.ownOffer(), storage.fingerprint());
   }
 
   /**
@@ -263,7 +260,10 @@ public final class PeerCheck {
           "host %d runs on data that was replaced, and whose successor has voted since"
               .formatted(other.host()));
     }
-    formats.put(other.host(), other.format());
+    Optional<String> tooOld = formats.onOffer(other.host(), other.offer());
+    if (tooOld.isPresent()) {
+      return tooOld;
+    }
     incarnations.put(other.host(), other.incarnation());
     maybePassOwnerCheck();
     long index = other.fingerprint().appliedIndex();
@@ -282,7 +282,7 @@ public final class PeerCheck {
     return Optional.empty();
   }
 
-  /** Hosts recognize this objection by its words, so they must stay as older releases have them. */
+  /** Hosts of two releases recognize this objection by its words, so they must stay. */
   private static String notNamed(int at, int missing) {
     return "zoo.cfg at host %d does not name host %d as another one".formatted(at, missing);
   }
@@ -329,6 +329,9 @@ public final class PeerCheck {
 
   /** A fresh copy of the data helps only if the data is what the hosts disagree about. */
   private String remedy(int other, String objection) {
+    if (objection.contains(FormatAgreement.TOO_OLD)) {
+      return "See upgrading.md";
+    }
     if (isUnknownTo(other)) {
       return "If this host was removed, stop it. Otherwise correct that file";
     }
@@ -369,66 +372,14 @@ public final class PeerCheck {
   }
 
   /**
-   * Returns the newest format of the log that all hosts know; 0 while one has not told (R18).
-   *
-   * @param isNewLog whether the log has neither a format nor a command. An observer that has not
-   *     told is then left out: it has no data yet that a new format could strand
-   */
-  public int commonFormat(boolean isNewLog) {
-    for (int other : isNewLog ? voters : Iterables.concat(voters, observers)) {
-      if (hasNotTold(other)) {
-        return 0;
-      }
-    }
-    return toldFormat();
-  }
-
-  /** Returns, for people, which absent hosts keep the log from a newer format (R18). */
-  public Optional<String> delayedUpgrade(int logFormat) {
-    String absent =
-        Stream.concat(voters.stream(), observers.stream())
-            .filter(this::hasNotTold)
-            .map(other -> "host " + other)
-            .collect(Collectors.joining(", "));
-    return absent.isEmpty() || toldFormat() <= logFormat
-        ? Optional.empty()
-        : Optional.of(
-            "the features of log format %d wait for %s: start every host with this release, or remove an unused observer from zoo.cfg"
-                .formatted(toldFormat(), absent));
-  }
-
-  /** Keeps the log from rising above a format, until a later call names a higher one. */
-  public void offerFormat(int newest) {
-    offeredFormat = Math.min(format, newest);
-  }
-
-  /** Returns whether {@link #offerFormat} holds back a format that this host knows. */
-  public boolean holdsFormat() {
-    return offeredFormat < format;
-  }
-
-  private boolean hasNotTold(int other) {
-    return other != host && !formats.containsKey(other);
-  }
-
-  /** Returns the newest format that this host and all that have told theirs know. */
-  private int toldFormat() {
-    int common = offeredFormat;
-    for (int other : Iterables.concat(voters, observers)) {
-      common = Math.min(common, formats.getOrDefault(other, format));
-    }
-    return common;
-  }
-
-  /**
    * Halts a replica that does not know the format of the log. It could not execute the commands
    * that the log may hold by now (R18).
    */
   void requireKnown(int logFormat) {
-    if (logFormat > format) {
+    if (logFormat > formats.known()) {
       halt.halt(
           "The log is of format %d by now, and host %d knows format %d: start the release that the"
-                  .formatted(logFormat, host, format)
+                  .formatted(logFormat, host, formats.known())
               + " other hosts have, without format.max",
           null);
     }

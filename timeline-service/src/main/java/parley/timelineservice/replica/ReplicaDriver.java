@@ -53,7 +53,7 @@ public final class ReplicaDriver {
      */
     default void readsConfirmed(long round, long slot) {}
 
-    /** Returns the newest format of the log that all hosts know; 0 while one has not told. */
+    /** Returns the format to which the log may rise. */
     default int commonFormat() {
       return 0;
     }

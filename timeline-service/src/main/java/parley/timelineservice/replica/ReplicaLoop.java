@@ -218,7 +218,9 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
     if (logFormat == EntryCodec.FORMAT) {
       return logFormat; // The loop asks several times for each slot.
     }
-    return peerCheck.commonFormat(logFormat == 0 && driver.timeline().appliedIndex() == 0);
+    return peerCheck
+        .formats()
+        .commonFormat(logFormat, logFormat == 0 && driver.timeline().appliedIndex() == 0);
   }
 
   @Override

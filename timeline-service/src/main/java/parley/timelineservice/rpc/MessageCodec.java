@@ -13,6 +13,7 @@ import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.Envelope;
 import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Message;
+import parley.timelineservice.replica.FormatAgreement;
 import parley.timelineservice.replica.Identity;
 import parley.timelineservice.state.PeerCheckStorage;
 
@@ -33,7 +34,8 @@ final class MessageCodec {
         .setIncarnation(identity.incarnation())
         .addAllVoters(identity.voters())
         .setCluster(identity.cluster())
-        .setFormat(identity.format())
+        .setFormat(identity.offer().format())
+        .setBackup(identity.offer().backup())
         .setDurableRecords(identity.fingerprint().durableRecords())
         .setAppliedIndex(identity.fingerprint().appliedIndex())
         .setDigest(identity.fingerprint().digest())
@@ -46,7 +48,7 @@ final class MessageCodec {
         proto.getIncarnation(),
         new TreeSet<>(proto.getVotersList()),
         proto.getCluster(),
-        proto.getFormat(),
+        new FormatAgreement.Offer(proto.getFormat(), proto.getBackup()),
         new PeerCheckStorage.LogFingerprint(
             proto.getDurableRecords(), proto.getAppliedIndex(), proto.getDigest()));
   }

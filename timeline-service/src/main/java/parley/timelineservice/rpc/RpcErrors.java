@@ -109,11 +109,12 @@ final class RpcErrors {
 
   /** Refuses a frontend that could take private entries of the log for public ones. */
   static void requireFormat(int frontendFormat, int logFormat) {
-    if (logFormat >= EntryCodec.GROUP_FORMAT && frontendFormat < logFormat) {
+    int needed = Math.max(logFormat, EntryCodec.FLOOR_FORMAT);
+    if (frontendFormat < needed) {
       throw Status.FAILED_PRECONDITION
           .withDescription(
               "The log has format %d, which this frontend does not know; upgrade its host"
-                  .formatted(logFormat))
+                  .formatted(needed))
           .asRuntimeException();
     }
   }

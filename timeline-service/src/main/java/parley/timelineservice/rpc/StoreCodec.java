@@ -130,7 +130,7 @@ final class StoreCodec {
   static parley.proto.store.StatusUpdate toProto(
       ReplicaStatus status, Map<Integer, String> addresses, boolean full, long timeMs) {
     return parley.proto.store.StatusUpdate.newBuilder()
-        .setBatches(true)
+        .setKnownFormat(EntryCodec.FORMAT)
         .setHost(status.host())
         .setEpoch(status.epoch())
         .setPrimaryHost(status.primaryHost())

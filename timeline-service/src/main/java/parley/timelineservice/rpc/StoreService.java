@@ -243,15 +243,11 @@ final class StoreService extends QueryService implements AutoCloseable {
           .setLedBecause(metrics.lead().because())
           .setLedForMs(TimeUnit.NANOSECONDS.toMillis(ledNanos));
     }
+    status.addAllWarnings(replica.peerCheck().formats().delays(now.logFormat(), now.serving()));
     if (now.serving()) {
-      replica.peerCheck().delayedUpgrade(now.logFormat()).ifPresent(status::addWarnings);
       reads.community().retention().problem().ifPresent(status::addWarnings);
     }
-    if (replica.peerCheck().holdsFormat()) {
-      status.addWarnings(
-          "the log stays in format %d until this host has made a daily backup; to skip it, run parley backup --skip-for-upgrade there"
-              .formatted(now.logFormat()));
-    }
+
     if (request.hasFrontendProblem()) {
       frontendProblem = request.getFrontendProblem();
       frontendNanos = System.nanoTime();

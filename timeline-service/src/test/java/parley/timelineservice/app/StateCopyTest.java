@@ -15,6 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.host.JoinProgress;
+import parley.log.EntryCodec;
+import parley.proto.replication.Identity.Backup;
+import parley.timelineservice.replica.FormatAgreement;
 import parley.timelineservice.replica.Identity;
 import parley.timelineservice.rpc.Access;
 import parley.timelineservice.rpc.StateDownload;
@@ -108,7 +111,7 @@ class StateCopyTest {
                             incarnation,
                             new TreeSet<>(List.of(1, 2, 3)),
                             0,
-                            0,
+                            new FormatAgreement.Offer(EntryCodec.FORMAT, Backup.NONE),
                             new LogFingerprint(0, 0, 0)),
                         commandsMin,
                         fromPrimary)),

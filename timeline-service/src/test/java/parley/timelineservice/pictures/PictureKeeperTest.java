@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.common.host.PictureFolder;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.RecordKind;
@@ -481,8 +480,7 @@ class PictureKeeperTest {
 
     replica.commit(
         new Deed(Deed.host(1), 0),
-        Command.CloseReport.of(
-            report, index, Command.CloseReport.Result.ACTION_TAKEN, EntryCodec.FORMAT));
+        Command.CloseReport.of(report, index, Command.CloseReport.Result.ACTION_TAKEN));
     replica.write();
     awaitClipGone();
   }

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.concurrent.Cancellation;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.PostingKind;
 import parley.proto.store.IndexedEntry;
@@ -113,7 +112,7 @@ class ThreadQueryTest {
     commit(
         deleted.equals("account")
             ? new Command.RemoveUser("bob")
-            : Command.RemovePost.of(middle, gap, false, EntryCodec.SAFEGUARD_FORMAT));
+            : Command.RemovePost.of(middle, gap, false));
 
     LookupReply down = threadEverywhere(root);
     assertThat(below(down)).containsExactly(gap, leaf, later);
@@ -128,7 +127,7 @@ class ThreadQueryTest {
     Command.Post middle = oldReply("bob", root);
     long cut = commit(middle);
     long leaf = reply("ann", cut);
-    commit(Command.RemovePost.of(middle, cut, false, EntryCodec.TALK_FORMAT));
+    commit(new Command.RemovePost(middle.author(), cut));
 
     assertThat(below(threadEverywhere(root))).isEmpty();
     assertThat(threadEverywhere(leaf).getCommandsList())

@@ -159,25 +159,6 @@ class PreconditionsTest extends TimelineTest {
   }
 
   @Test
-  void olderFormatsLeaveTheConditionsOut() {
-    Command.Profile profile = new Command.Profile("Ann", "");
-    Entry conditional =
-        new Entry(
-            F1,
-            1,
-            true,
-            Deed.NONE,
-            GroupRef.NONE,
-            new Precondition(token, 0),
-            new Command.SetProfile("ann", profile, 0));
-
-    assertThat(EntryCodec.encode(List.of(conditional), EntryCodec.PRECONDITION_FORMAT - 1))
-        .isEqualTo(
-            EntryCodec.encode(
-                List.of(new Entry(F1, 1, true, new Command.SetProfile("ann", profile)))));
-  }
-
-  @Test
   void renewalChangesOnlyTheEndOfATokenThatStillWorks() {
     Command.Token created = tokens().get(0);
     renew(DONE, 10, 100);

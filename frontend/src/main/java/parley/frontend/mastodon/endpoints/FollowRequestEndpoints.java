@@ -17,10 +17,7 @@ import parley.proto.v1.SetLockedRequest;
 final class FollowRequestEndpoints {
   private FollowRequestEndpoints() {}
 
-  /**
-   * Locks or unlocks the account. Writes nothing for the present value, which apps also send during
-   * an upgrade.
-   */
+  /** Locks or unlocks the account. Writes nothing for the present value, which apps also send. */
   static void setLocked(AppRequest request, boolean locked) {
     if (locked != isLocked(request)) {
       request.call(

@@ -97,10 +97,7 @@ final class PreferenceEndpoints {
             .setFollowersOnly(visibility.equals(Entities.PRIVATE)));
   }
 
-  /**
-   * Stores the default language if it is valid and differs. Apps also send an unchanged one, even
-   * before all hosts know records.
-   */
+  /** Stores the default language if it is valid and differs. Apps also send an unchanged one. */
   static void updateLanguage(AppRequest request, Preferences old) {
     request
         .form()

@@ -83,7 +83,7 @@ final class QuoteEndpoints {
         message -> StatusEndpoints.one(request));
   }
 
-  /** Stores a policy. Apps also send an unchanged one, even before all hosts know policies. */
+  /** Stores a policy. Apps also send an unchanged one. */
   static Post applyPolicy(AppRequest request, Post old, Post.Policy policy) {
     UpdatePostPolicyRequest.Builder change =
         UpdatePostPolicyRequest.newBuilder().setAuthor(request.self()).setIndex(old.getIndex());

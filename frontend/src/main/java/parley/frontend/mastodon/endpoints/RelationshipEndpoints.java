@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import parley.frontend.error.AppErrors;
 import parley.frontend.i18n.Text;
 import parley.frontend.mastodon.entities.AccountEntities;
@@ -21,7 +20,6 @@ import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.web.Response;
 import parley.proto.v1.BlockUserRequest;
-import parley.proto.v1.ErrorReason;
 import parley.proto.v1.FollowUserRequest;
 import parley.proto.v1.ListBlockedRequest;
 import parley.proto.v1.ListBlockedResponse;
@@ -112,7 +110,7 @@ final class RelationshipEndpoints {
                     .setAllowRequest(true)
                     .build());
     Relationship old = ownSettings(request, List.of(other)).get(0);
-    // Apps send both settings with a plain follow, which must work before all hosts know them.
+    // Apps send both settings with a plain follow.
     UpdateRelationshipRequest.Builder change = UpdateRelationshipRequest.newBuilder();
     boolean notify = request.form().flag("notify", old.getNotify());
     // An alert needs a follow. The answer tells the app that a pending request has none.
@@ -129,22 +127,7 @@ final class RelationshipEndpoints {
       }
       return Response.json(AccountEntities.relationship(other, old));
     }
-    return wasFollowing && !change.hasNotify()
-        ? update(request, change)
-        : orDuringUpgrade(
-            () -> update(request, change), () -> update(request, change.clearHideBoosts()));
-  }
-
-  /** Apps hide errors, so a setting that not all hosts know must not fail the rest of a request. */
-  private static Response orDuringUpgrade(Supplier<Response> whole, Supplier<Response> rest) {
-    try {
-      return whole.get();
-    } catch (StatusRuntimeException e) {
-      if (AppErrors.reason(e) != ErrorReason.UPGRADE_PENDING) {
-        throw e;
-      }
-      return rest.get();
-    }
+    return update(request, change);
   }
 
   static Response unfollow(AppRequest request) {
@@ -164,12 +147,7 @@ final class RelationshipEndpoints {
   }
 
   static Response mute(AppRequest request) {
-    return orDuringUpgrade(
-        () -> setMute(request, !request.form().flag("notifications", true)),
-        () -> setMute(request, false));
-  }
-
-  private static Response setMute(AppRequest request, boolean keepsNotifications) {
+    boolean keepsNotifications = !request.form().flag("notifications", true);
     long seconds = request.form().number("duration", 0);
     return change(
         request,

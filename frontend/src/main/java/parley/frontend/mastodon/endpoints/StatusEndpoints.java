@@ -39,7 +39,7 @@ final class StatusEndpoints {
     return one(request);
   }
 
-  /** Succeeds for a thread that is not muted, even before all hosts know records. */
+  /** Succeeds for a thread that is not muted. */
   static Response unmute(AppRequest request) {
     if (isSet(request, "muted")) {
       request.call(ParleyGrpc.getUnmuteThreadMethod(), thread(request));
@@ -55,7 +55,7 @@ final class StatusEndpoints {
     return one(request);
   }
 
-  /** Succeeds for a status that is not pinned, even before all hosts know pins. */
+  /** Succeeds for a status that is not pinned. */
   static Response unpin(AppRequest request) {
     if (isSet(request, "pinned")) {
       request.call(ParleyGrpc.getUnpinPostMethod(), pinRequest(request));

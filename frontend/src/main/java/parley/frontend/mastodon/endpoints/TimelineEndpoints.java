@@ -19,7 +19,6 @@ import parley.frontend.mastodon.request.PageLinks;
 import parley.frontend.web.Response;
 import parley.log.TextLinks;
 import parley.proto.v1.BatchGetUsersRequest;
-import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Group;
 import parley.proto.v1.ListGroupPostsRequest;
 import parley.proto.v1.ListHomeTimelineRequest;
@@ -115,8 +114,7 @@ final class TimelineEndpoints {
 
     long id = request.id();
     if (!request.form().flag("pinned") && request.form().value("tagged").isEmpty()) {
-      return withMediaLists(
-              request.form().flag("only_media"), onlyMedia -> ofAuthor(pageLinks, id, onlyMedia))
+      return ofAuthor(pageLinks, id, request.form().flag("only_media"))
           .exceptionallyCompose(
               why ->
                   AppErrors.hasCode(why, Status.Code.NOT_FOUND)
@@ -174,32 +172,10 @@ final class TimelineEndpoints {
         ListPostsResponse::getUsersList);
   }
 
-  /**
-   * Passes on whether only media are wanted. Until all hosts have lists of media, it asks for all
-   * posts, which {@link #page} then filters.
-   */
-  private static CompletionStage<Response> withMediaLists(
-      boolean onlyMedia, Function<Boolean, CompletionStage<Response>> read) {
-    return onlyMedia
-        ? read.apply(true)
-            .exceptionallyCompose(
-                why ->
-                    AppErrors.reason(why) == ErrorReason.UPGRADE_PENDING
-                        ? read.apply(false)
-                        : CompletableFuture.failedStage(why))
-        : read.apply(false);
-  }
-
   private static CompletionStage<Response> ofGroup(PageLinks pageLinks, Group group) {
     AppRequest request = pageLinks.request();
-    return withMediaLists(
-        request.form().flag("only_media") && request.form().value("tagged").isEmpty(),
-        onlyMedia -> ofGroup(pageLinks, group, onlyMedia));
-  }
-
-  private static CompletionStage<Response> ofGroup(
-      PageLinks pageLinks, Group group, boolean onlyMedia) {
-    AppRequest request = pageLinks.request();
+    boolean onlyMedia =
+        request.form().flag("only_media") && request.form().value("tagged").isEmpty();
     return page(
         pageLinks,
         ParleyGrpc.getListGroupPostsMethod(),

@@ -5,7 +5,6 @@ import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.factors.SecondFactorCheck;
 import parley.frontend.v1.steps.Call;
-import parley.log.EntryCodec;
 import parley.proto.v1.SignInRequest;
 
 /**
@@ -26,7 +25,7 @@ record Authentication(Passwords passwords) {
     if (request.getPassword().isEmpty()
         && request.getTicket().isEmpty()
         && !request.getPasskey().isEmpty()) {
-      prepare(call);
+      call.sync();
       SecondFactorCheck.Proven proven =
           factors.passkeyAlone(call, request.getName(), request.getPasskey());
       admit.accept(proven.account());
@@ -36,7 +35,7 @@ record Authentication(Passwords passwords) {
     String password = request.getPassword();
     boolean hasTicket = !request.getTicket().isEmpty();
     if (hasTicket) {
-      prepare(call);
+      call.sync();
       password = SecondFactorCheck.passwordIn(call, name, request.getTicket());
     }
     Passwords.checkGiven("password", password);
@@ -47,10 +46,5 @@ record Authentication(Passwords passwords) {
     admit.accept(account);
     return factors.afterPassword(
         call, account, request.toBuilder().setPassword(Passwords.shorten(password)).build());
-  }
-
-  private static void prepare(Call call) {
-    call.sync();
-    call.requireFormat(EntryCodec.SECOND_FACTOR_FORMAT);
   }
 }

@@ -55,7 +55,7 @@ public record LinkedAccountMethods(Passwords passwords) {
                   LinkedAccountsGrpc.getIssueTokenMethod(),
                   NO_ROUTE,
                   LinkedAccountMethods::issueToken))
-          .map(rpc -> rpc.allow(Audience.ANYBODY).since(EntryCodec.SIGN_ON_FORMAT))
+          .map(rpc -> rpc.allow(Audience.ANYBODY))
           .toList();
 
   private static final ApiError UNLINKED =
@@ -193,7 +193,7 @@ public record LinkedAccountMethods(Passwords passwords) {
                 new Proven(request.getUsername(), account, 0),
                 request.getDevice(),
                 request.getSession(),
-                SignInMethods.rights(call, request.getScope()))
+                SignInMethods.rights(request.getScope()))
             .getToken();
     return IssuedToken.newBuilder().setToken(token).build();
   }

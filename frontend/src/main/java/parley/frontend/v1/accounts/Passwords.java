@@ -19,7 +19,6 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.factors.Worker;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
-import parley.log.EntryCodec;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -77,7 +76,7 @@ public final class Passwords implements Worker {
    */
   static void check(String field, String password, boolean required) {
     int bytes = bytes(prepare(password)).length;
-    if (toHash(password, true).isEmpty()) {
+    if (toHash(password).isEmpty()) {
       throw tooLong(field, prepare(password));
     }
     if (bytes == 0 && required) {
@@ -140,13 +139,10 @@ public final class Passwords implements Worker {
 
   /**
    * Returns the bytes to hash for a new password; empty if it is too long. Folding can shorten a
-   * text or lengthen it, so this takes the other form if the preferred one does not fit.
+   * text or lengthen it, so this takes the unfolded form if the folded one does not fit.
    */
-  private static Optional<byte[]> toHash(String password, boolean prefersFolded) {
-    return (prefersFolded
-            ? fitting(fold(password), prepare(password))
-            : fitting(prepare(password), fold(password)))
-        .findFirst();
+  private static Optional<byte[]> toHash(String password) {
+    return fitting(fold(password), prepare(password)).findFirst();
   }
 
   /**
@@ -188,8 +184,8 @@ public final class Passwords implements Worker {
     if (password.isEmpty()) {
       return "";
     }
-    // Releases before this format do not fold, so their hosts would refuse the password as typed.
-    byte[] bytes = toHash(password, call.knows(EntryCodec.SAFEGUARD_FORMAT)).orElseThrow();
+
+    byte[] bytes = toHash(password).orElseThrow();
     BCrypt.Hasher hasher = BCrypt.with(LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A));
     return new String(run(call, () -> hasher.hash(cost, bytes)), StandardCharsets.US_ASCII);
   }

@@ -8,7 +8,6 @@ import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Picture;
 import parley.log.ProfileDetails;
 import parley.proto.v1.ErrorReason;
@@ -60,9 +59,6 @@ record ProfileChange(Call call, NamedUser user, UpdateUserRequest request) {
   Command.SetProfile command() {
     if (clearsAll()) {
       return new Command.SetProfile(user.name(), Command.Profile.EMPTY);
-    }
-    if (request.getHeader() != 0 || !fields().isEmpty()) {
-      call.requireFormat(EntryCodec.PROTECTED_FORMAT);
     }
     return UploadedPictures.changeProfile(call, user.name(), this::applyTo);
   }

@@ -16,7 +16,6 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.TokenRights;
 import parley.log.TokenScope;
@@ -37,8 +36,7 @@ public final class ScriptTokenMethod {
                   ParleyGrpc.getCreateScriptTokenMethod(),
                   "POST /v1/users/{user}/script-tokens",
                   ScriptTokenMethod::create)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.SCOPE_FORMAT));
+              .needs(TokenScope.ACCOUNT));
 
   /** An alert must still arrive after a quiet year. */
   private static final long NEVER_MS = Instant.parse("9999-01-02T00:00:00Z").toEpochMilli();

@@ -32,7 +32,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Identity;
 import parley.log.Outcome;
@@ -107,21 +106,15 @@ public record SignInMethods(Passwords passwords) {
 
   private SignInResponse signIn(Call call, SignInRequest request) {
     call.rules().checkLabel("device", request.getDevice());
-    TokenRights rights = rights(call, request.getScope());
+    TokenRights rights = rights(request.getScope());
     Proven proven =
         new Authentication(passwords).verify(call, request, it -> refuseSuspended(call, it));
     return giveToken(call, proven, request.getDevice(), ByteString.EMPTY, rights);
   }
 
-  /** Fails for limited rights while an older host would take them for the whole account. */
-  static TokenRights rights(Call call, String scope) {
+  static TokenRights rights(String scope) {
     InputRules.checkChars("scope", scope, SCOPE_CHARS_MAX);
-    TokenRights rights = TokenRights.parse(scope);
-    if (!rights.isWhole()) {
-      call.sync();
-      call.requireFormat(EntryCodec.SCOPE_FORMAT);
-    }
-    return rights;
+    return TokenRights.parse(scope);
   }
 
   /**
@@ -213,16 +206,13 @@ public record SignInMethods(Passwords passwords) {
     return SignOutResponse.getDefaultInstance();
   }
 
-  /** Returns whether the audit log gets this sign-out. Operators need no new format for it. */
+  /** Returns whether the audit log gets this sign-out. */
   private static boolean isDeed(Call call, NamedUser user, SignOutRequest request) {
     if (!request.getEverywhere() || call.caller().proves(user.name())) {
       return false;
     }
     call.sync();
-    if (call.caller().administers() && call.caller() != Principal.OPERATOR) {
-      call.requireFormat(EntryCodec.SCOPE_FORMAT);
-    }
-    return call.caller().administers() && call.knows(EntryCodec.SCOPE_FORMAT);
+    return call.caller().administers();
   }
 
   private static ByteString own(Call call) {
@@ -291,7 +281,6 @@ public record SignInMethods(Passwords passwords) {
     boolean isHandover = call.caller() == Principal.OPERATOR;
     if (!code.isEmpty()) {
       call.sync();
-      call.requireFormat(EntryCodec.COMMUNITY_FORMAT);
       // Check the link first, because hashing is slow. The log checks it again.
       CommunityView view = CommunityReader.readAsHost(call, code);
       if (!CommunityReader.isLinkFor(user.name(), view)) {
@@ -301,7 +290,7 @@ public record SignInMethods(Passwords passwords) {
     } else if (call.caller() != Principal.OPERATOR) {
       checkedIndex = checkOldPassword(call, user, request);
     } else {
-      call.sync(); // A frontend that has just started does not know the log format yet.
+      call.sync();
     }
     String hash = passwords.hash(call, request.getNewPassword());
     checkAccepted(call, user, request);
@@ -310,17 +299,16 @@ public record SignInMethods(Passwords passwords) {
     if (isHandover) {
       email.revokeAddress();
     }
-    boolean byOperator =
-        call.caller() == Principal.OPERATOR && call.knows(EntryCodec.SIGN_ON_FORMAT);
+
     Command set =
         new Command.SetPassword(
             user.name(),
             hash,
             CommunityReader.digest(call, code),
             Identity.NONE,
-            byOperator,
+            call.caller() == Principal.OPERATOR,
             0,
-            call.knows(EntryCodec.STRICT_FORMAT) ? checkedIndex : 0);
+            checkedIndex);
     CommandResult result =
         call.submit(Write.of(set).by(code.isEmpty() ? userNamed(user.name()) : Principal.ANYBODY));
     if (result.is(Outcome.NOT_PROVEN)) {

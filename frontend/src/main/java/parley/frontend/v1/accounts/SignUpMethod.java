@@ -22,7 +22,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.log.TokenScope;
@@ -86,7 +85,7 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
     } else if (!sent.isDone()) {
       throw refusal(sent, user, request);
     } else {
-      if (hasReasonToStore(request) && call.knows(EntryCodec.SAFEGUARD_FORMAT)) {
+      if (hasReasonToStore(request)) {
         // Every outcome is fine: the log keeps the reason only if the user waits.
         call.submit(Write.of(joinReason(request)).by(newUser));
       }
@@ -100,9 +99,6 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
   /** Refuses a person who can't join. Returns the administrators to notify. */
   private List<String> checkAdmission(Call call, NamedUser user, CreateUserRequest request) {
     String code = request.getInvitation();
-    if (!code.isEmpty()) {
-      call.requireFormat(EntryCodec.COMMUNITY_FORMAT);
-    }
     if (services.settings().joiners() == Joiners.ANYBODY && code.isEmpty()
         || call.caller() == Principal.OPERATOR) {
       return List.of();
@@ -112,8 +108,6 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
     boolean isInvited = CommunityReader.isLinkFor("", view);
     if (!isInvited && joiners == Joiners.INVITED) {
       throw takenOr(call, user, notInvited(request));
-    } else if (!isInvited && hasReasonToStore(request)) {
-      call.requireFormat(EntryCodec.SAFEGUARD_FORMAT);
     }
     // A link may end before the commit. Administrators see only those users who do wait.
     return joiners == Joiners.APPROVED ? CommunityReader.toTell(view, "") : List.of();
@@ -151,7 +145,6 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
 
   /** Lets a waiting user in. The caller has proved to be this user. */
   private void useLink(Call call, NamedUser user, CreateUserRequest request) {
-    call.requireFormat(EntryCodec.SAFEGUARD_FORMAT);
     ByteString link = CommunityReader.digest(call, request.getInvitation());
     call.sync();
     List<String> told = CommunityReader.withManagers(call, request.getInvitation(), List.of());

@@ -19,7 +19,6 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.log.TokenScope;
@@ -149,7 +148,6 @@ public record UserMethods(Pages pages) {
         UsersRequest.newBuilder().setContaining(request.getQuery()).setStaff(request.getStaff());
     standing.map(Standing::message).ifPresent(which::setStanding);
     if (byGroups) {
-      call.requireFormat(EntryCodec.STAFF_FORMAT);
       String group =
           request.getGroup().isEmpty()
               ? ""

@@ -24,7 +24,6 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Asset;
-import parley.log.EntryCodec;
 import parley.log.Picture;
 import parley.log.TokenScope;
 import parley.proto.store.CommunityReply;
@@ -55,14 +54,12 @@ public record AssetMethods(FrontendLoop loop, HostPictures files, PictureTransco
                   ParleyGrpc.getUpdateNoticesMethod(),
                   "PATCH /v1/community/notices",
                   AssetMethods::updateNotices)
-              .allow(Audience.ADMINISTRATORS)
-              .since(EntryCodec.POLICY_FORMAT),
+              .allow(Audience.ADMINISTRATORS),
           Rpc.of(ParleyGrpc.getGetLogoMethod(), "GET /v1/community/logo", AssetMethods::getLogo)
               .needs(TokenScope.ANY)
               .allow(Audience.ANYBODY),
           Rpc.of(ParleyGrpc.getSetLogoMethod(), "PUT /v1/community/logo", AssetMethods::setLogo)
-              .allow(Audience.ADMINISTRATORS)
-              .since(EntryCodec.POLICY_FORMAT));
+              .allow(Audience.ADMINISTRATORS));
 
   private static final Logger LOG = LoggerFactory.getLogger(AssetMethods.class);
   private static final int NOTICE_CHARS_MAX = 20_000;

@@ -28,7 +28,6 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Asset;
 import parley.log.Command;
 import parley.log.CommunitySettings;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.log.TokenScope;
@@ -67,8 +66,7 @@ public record CommunityMethods(
                   ParleyGrpc.getSetStaffMethod(),
                   "PUT /v1/users/{name}/staff",
                   CommunityMethods::setStaff)
-              .allow(Audience.ADMINISTRATORS)
-              .since(EntryCodec.STAFF_FORMAT));
+              .allow(Audience.ADMINISTRATORS));
 
   private static final ApiError OPENING =
       new ApiError(
@@ -81,7 +79,6 @@ public record CommunityMethods(
           ErrorReason.NO_SECOND_FACTOR,
           "add a second factor to your own account before you require one of others");
 
-  /** Shows an open community until all hosts know communities. */
   private Community get(Call call, GetCommunityRequest request) {
     String code = request.getInvitation();
     CommunityReader.checkCode(code);
@@ -139,42 +136,26 @@ public record CommunityMethods(
             .addAllAdministrators(view.reply().getAdministratorsList())
             .setMemberCount(view.reply().getMembers())
             .setPushKey(pushKeys.shown(view))
-            .setSignOnProvider(
-                services.knows(EntryCodec.SIGN_ON_FORMAT)
-                    ? services.thisHost().signOnProvider()
-                    : "")
+            .setSignOnProvider(services.thisHost().signOnProvider())
             .setWasMember(view.reply().getCallerWasMember())
             .setLocked(view.reply().getCallerIsLocked())
             .setSendsEmail(services.sendsMail())
-            .setHasScopes(services.knows(EntryCodec.SCOPE_FORMAT))
+            .setHasScopes(true)
             .setInvitationMistyped(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
             .setInvitationUsed(view.reply().getLinkUsedUp())
-            .setNeedsSecondFactor(caller.needsSecondFactor());
-    if (services.knows(EntryCodec.POLICY_FORMAT)) {
-      encoded
-          .setMessagesValue(settings.messages().ordinal())
-          .setLogoPath(AssetMethods.logoPath(view))
-          .setHasPrivacyNotice(view.asset(Asset.PRIVACY_NOTICE).isPresent())
-          .setHasLegalNotice(view.asset(Asset.LEGAL_NOTICE).isPresent());
-    }
-    if (services.knows(EntryCodec.CLIP_FORMAT)) {
-      clips.limits().ifPresent(encoded::setClipLimits);
-    }
-    if (services.knows(EntryCodec.STAFF_FORMAT)) {
-      encoded
-          .setOnlyStaffCreateGroups(settings.onlyStaffCreateGroups())
-          .setOnlyStaffStartPosts(settings.onlyStaffStartPosts())
-          .setStaff(view.reply().getCallerIsStaff());
-    }
-    if (services.knows(EntryCodec.SECOND_FACTOR_FORMAT)) {
-      encoded
-          .setPasskeyDomain(services.thisHost().passkeyDomain())
-          .setStaffNeedSecondFactor(settings.staffNeedSecondFactor());
-    }
-    if (services.knows(EntryCodec.ORGANIZER_FORMAT)) {
-      encoded.setCalendarsOff(settings.calendarsOff());
-    }
+            .setNeedsSecondFactor(caller.needsSecondFactor())
+            .setMessagesValue(settings.messages().ordinal())
+            .setLogoPath(AssetMethods.logoPath(view))
+            .setHasPrivacyNotice(view.asset(Asset.PRIVACY_NOTICE).isPresent())
+            .setHasLegalNotice(view.asset(Asset.LEGAL_NOTICE).isPresent())
+            .setOnlyStaffCreateGroups(settings.onlyStaffCreateGroups())
+            .setOnlyStaffStartPosts(settings.onlyStaffStartPosts())
+            .setStaff(view.reply().getCallerIsStaff())
+            .setPasskeyDomain(services.thisHost().passkeyDomain())
+            .setStaffNeedSecondFactor(settings.staffNeedSecondFactor())
+            .setCalendarsOff(settings.calendarsOff());
+    clips.limits().ifPresent(encoded::setClipLimits);
     view.ofLink().map(InvitationMethods::encodeForInvited).ifPresent(encoded::setInvitation);
     if (caller.administers()) {
       encoded
@@ -200,18 +181,6 @@ public record CommunityMethods(
    */
   private Community update(Call call, UpdateCommunityRequest request) {
     SettingsChange change = new SettingsChange(request);
-    if (request.getOnlyStaffCreateGroups() || request.getOnlyStaffStartPosts()) {
-      call.requireFormat(EntryCodec.STAFF_FORMAT);
-    }
-    if (request.getCalendarsOff()) {
-      call.requireFormat(EntryCodec.ORGANIZER_FORMAT);
-    }
-    if (request.getStaffNeedSecondFactor()) {
-      call.requireFormat(EntryCodec.SECOND_FACTOR_FORMAT);
-    }
-    if (request.getMessages() != Community.Messages.ALLOWED) {
-      call.requireFormat(EntryCodec.POLICY_FORMAT);
-    }
     while (true) {
       CommunityView view = current(call, "");
       CommunitySettings wanted = change.applyTo(view.settings());
@@ -253,12 +222,9 @@ public record CommunityMethods(
         throw new InvalidInput(
             "membership_ended", "membership_ended needs the standing SUSPENDED, and no rule");
       }
-      call.requireFormat(EntryCodec.STAFF_FORMAT);
     }
     call.requireRule(request.getRule());
-    if (standing == Standing.WAITING) {
-      call.requireFormat(EntryCodec.SAFE_DEFAULTS_FORMAT);
-    } else if (standing != Standing.ADMINISTRATOR) {
+    if (standing != Standing.WAITING && standing != Standing.ADMINISTRATOR) {
       call.sync();
       SecondFactorCheck.reserveForOperator(call, user.name());
     }

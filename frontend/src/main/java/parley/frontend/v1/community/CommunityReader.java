@@ -18,7 +18,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.proto.store.CommunityReply;
 import parley.proto.v1.Invitation;
 
@@ -137,7 +136,7 @@ public final class CommunityReader {
    * notify. The groups take turns, so each has at least one.
    */
   public static List<String> withManagers(Call call, String code, List<String> others) {
-    if (code.isEmpty() || !call.knows(EntryCodec.GROUP_FORMAT)) {
+    if (code.isEmpty()) {
       return others;
     }
     List<String> names =

@@ -31,7 +31,6 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.TokenScope;
@@ -77,8 +76,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
               .allowIf(
                   Audience.ADMINISTRATORS,
                   AddInvitationsRequest.class,
-                  request -> request.getGroupsCount() == 0 || !request.getForUser().isEmpty())
-              .since(EntryCodec.COMMUNITY_FORMAT),
+                  request -> request.getGroupsCount() == 0 || !request.getForUser().isEmpty()),
           Rpc.of(
                   ParleyGrpc.getListInvitationsMethod(),
                   "GET /v1/invitations",
@@ -87,26 +85,22 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
               .allowIf(
                   Audience.ADMINISTRATORS,
                   ListInvitationsRequest.class,
-                  request -> request.getGroup().isEmpty())
-              .since(EntryCodec.COMMUNITY_FORMAT),
+                  request -> request.getGroup().isEmpty()),
           Rpc.of(
                   ParleyGrpc.getRemoveInvitationMethod(),
                   "DELETE /v1/invitations/{index}",
                   InvitationMethods::remove)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.COMMUNITY_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getListInvitationLinksMethod(),
                   "GET /v1/invitations/{index}/links",
                   InvitationMethods::listLinks)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.MODERATION_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getWithdrawInvitationLinkMethod(),
                   "DELETE /v1/invitations/{index}/links/{number}",
                   InvitationMethods::withdrawLink)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.MODERATION_FORMAT));
+              .needs(TokenScope.ACCOUNT));
 
   private static final int MEMBER_DAYS = 7;
   private static final int PASSWORD_DAYS = 1;
@@ -144,7 +138,6 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     Wish wish = wish(request);
     if (request.getLabelsCount() > 0) {
       checkLabels(request.getLabelsList(), wish);
-      call.requireFormat(EntryCodec.MODERATION_FORMAT);
     }
     call.requireRoom("blocks, reports or links");
     // A frontend that has just started learns the cluster's time with the newest index.
@@ -217,9 +210,6 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
 
   /** Fails unless each group exists, and the caller may manage it. */
   private static List<String> exactNames(Call call, List<String> groups) {
-    if (!groups.isEmpty()) {
-      call.requireFormat(EntryCodec.GROUP_FORMAT);
-    }
     List<String> found =
         call.ask(Queries.groups(groups, List.of())).stream()
             .map(group -> GroupAccess.manage(call, "", group).group().name())
@@ -303,7 +293,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
 
     int size = PageSize.of(request.getPageSize());
     Stretch stretch = pages.range(call, ResumeToken.INVITATIONS, request.getPageToken());
-    boolean withFinished = request.getWithFinished() && call.knows(EntryCodec.MODERATION_FORMAT);
+    boolean withFinished = request.getWithFinished();
     List<CommunityReply.Invitation> rest =
         (withFinished
                 ? stored(call, 0)
@@ -322,9 +312,8 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   private RemoveInvitationResponse remove(Call call, RemoveInvitationRequest request) {
     long index = request.getIndex();
     Destination to = authorize(call, index);
-    boolean evenIfFinished =
-        request.getEvenIfFinished() && call.knows(EntryCodec.MODERATION_FORMAT);
-    submit(call, to, new Command.RemoveLinks(index, 0, evenIfFinished));
+
+    submit(call, to, new Command.RemoveLinks(index, 0, request.getEvenIfFinished()));
     return RemoveInvitationResponse.getDefaultInstance();
   }
 

@@ -30,7 +30,6 @@ import parley.frontend.v1.community.InviteeList.Recipient;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.records.MailJob;
@@ -56,8 +55,7 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
                   ParleyGrpc.getMailInvitationsMethod(),
                   "POST /v1/mail/invitations",
                   MailInvitationsMethod::invite)
-              .allow(Audience.ADMINISTRATORS)
-              .since(EntryCodec.MAIL_FORMAT));
+              .allow(Audience.ADMINISTRATORS));
 
   private static final int ROWS_MAX = 1_000;
   private static final int GROUPS_MAX = 1_000;

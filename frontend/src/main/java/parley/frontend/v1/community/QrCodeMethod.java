@@ -7,7 +7,6 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.v1.pages.QrCodes;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.TokenScope;
 import parley.proto.v1.EncodeQrCodesRequest;
 import parley.proto.v1.EncodeQrCodesResponse;
@@ -21,8 +20,7 @@ public final class QrCodeMethod {
   public static final List<Rpc<QrCodeMethod>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getEncodeQrCodesMethod(), "POST /v1/qr-codes", QrCodeMethod::encode)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.COMMUNITY_FORMAT));
+              .needs(TokenScope.ACCOUNT));
 
   /** Small, because the loop does the encoding. */
   private static final int TEXTS_MAX = 10;

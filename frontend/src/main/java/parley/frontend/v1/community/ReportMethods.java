@@ -57,8 +57,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
       List.of(
           Rpc.of(ParleyGrpc.getAddReportMethod(), "POST /v1/reports", ReportMethods::add)
               .fromAnywhere()
-              .needs(TokenScope.WRITE_REPORTS)
-              .since(EntryCodec.COMMUNITY_FORMAT),
+              .needs(TokenScope.WRITE_REPORTS),
           Rpc.of(ParleyGrpc.getListReportsMethod(), "GET /v1/reports", ReportMethods::list)
               .allow(Audience.ADMINISTRATORS)
               // Apps show a report in its notification.
@@ -239,10 +238,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
     }
     Command.CloseReport close =
         Command.CloseReport.of(
-            report,
-            index,
-            Command.CloseReport.Result.valueOf(request.getResult().name()),
-            call.services().logFormat().getAsInt());
+            report, index, Command.CloseReport.Result.valueOf(request.getResult().name()));
     call.submit(close).asAdministrator().failWith(gone, Outcome.NO_SUCH_POST).check();
     Report.Result recorded = Report.Result.valueOf(close.result().name());
     return recorded == Report.Result.RESULT_UNSPECIFIED

@@ -13,7 +13,6 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
@@ -29,8 +28,7 @@ public record ResetSecondFactorsMethod() {
                   ParleyGrpc.getResetSecondFactorsMethod(),
                   "DELETE /v1/users/{user}/second-factors",
                   ResetSecondFactorsMethod::reset)
-              .allow(Audience.ADMINISTRATORS)
-              .since(EntryCodec.SECOND_FACTOR_FORMAT));
+              .allow(Audience.ADMINISTRATORS));
 
   private ResetSecondFactorsResponse reset(Call call, ResetSecondFactorsRequest request) {
     NamedUser user = call.user("user", request.getUser());

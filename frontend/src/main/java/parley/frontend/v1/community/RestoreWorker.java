@@ -16,7 +16,6 @@ import parley.frontend.replicas.ClusterWatch;
 import parley.frontend.replicas.Queries;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.proto.store.RestoreStatus;
 import parley.proto.store.StatusReply;
@@ -54,7 +53,7 @@ public final class RestoreWorker implements PrimaryRole.Work, AccessListener {
   public static void start(HostSteps host, PrimaryRole role, ClusterWatch watch) {
     RestoreWorker worker = new RestoreWorker(host, watch);
     host.services().timeline().onAccess(worker);
-    role.run(EntryCodec.RESTORE_FORMAT, worker);
+    role.run(worker);
   }
 
   @Override

@@ -8,7 +8,6 @@ import parley.frontend.replicas.Queries;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SignOutEverybodyRequest;
@@ -24,8 +23,7 @@ public record SignOutEverybodyMethod() {
                   ParleyGrpc.getSignOutEverybodyMethod(),
                   "POST /v1/restore/sign-out",
                   SignOutEverybodyMethod::begin)
-              .allow(Audience.ADMINISTRATORS)
-              .since(EntryCodec.RESTORE_FORMAT));
+              .allow(Audience.ADMINISTRATORS));
 
   private SignOutEverybodyResponse begin(Call call, SignOutEverybodyRequest request) {
     ApiError notRestored =

@@ -18,7 +18,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.log.TokenScope;
 import parley.proto.records.MailJob;
@@ -49,39 +48,33 @@ public final class EmailMethods {
                   ParleyGrpc.getSendEmailCodeMethod(),
                   "POST /v1/users/{user}/email/verification",
                   EmailMethods::sendCode)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.MAIL_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getCancelEmailCodeMethod(),
                   "DELETE /v1/users/{user}/email/verification",
                   EmailMethods::cancelCode)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.MAIL_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getVerifyEmailMethod(),
                   "PUT /v1/users/{user}/email",
                   EmailMethods::verify)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.MAIL_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getUpdateEmailMethod(),
                   "PATCH /v1/users/{user}/email",
                   EmailMethods::update)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.MAIL_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getDeleteEmailMethod(),
                   "DELETE /v1/users/{user}/email",
                   EmailMethods::delete)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.MAIL_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getRequestPasswordResetMethod(),
                   "POST /v1/password-resets",
                   EmailMethods::requestReset)
               .needs(TokenScope.ANY)
-              .allow(Audience.ANYBODY)
-              .since(EntryCodec.MAIL_FORMAT));
+              .allow(Audience.ANYBODY));
 
   private static final OwnRecords.Type<StoredEmail> EMAIL =
       new OwnRecords.Type<>(RecordKind.EMAIL, StoredEmail.parser(), "email addresses");

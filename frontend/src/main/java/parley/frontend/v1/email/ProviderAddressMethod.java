@@ -8,7 +8,6 @@ import parley.frontend.v1.email.state.EmailRecords;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.records.MailRequests;
 import parley.proto.records.StoredEmail;
@@ -22,8 +21,7 @@ public record ProviderAddressMethod() {
   public static final List<Rpc<ProviderAddressMethod>> CALLS =
       List.of(
           Rpc.of(LinkedAccountsGrpc.getAdoptEmailMethod(), "", ProviderAddressMethod::adopt)
-              .allow(Audience.ANYBODY)
-              .since(EntryCodec.MAIL_FORMAT));
+              .allow(Audience.ANYBODY));
 
   private LinkedAccount adopt(Call call, AdoptEmailRequest request) {
     call.sync();

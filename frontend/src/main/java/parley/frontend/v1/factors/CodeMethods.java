@@ -11,7 +11,6 @@ import parley.frontend.v1.pages.QrCodes;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.TokenScope;
 import parley.proto.v1.AuthenticatorSecret;
 import parley.proto.v1.CreateAuthenticatorSecretRequest;
@@ -47,11 +46,7 @@ public final class CodeMethods {
                   ParleyGrpc.getRenewRecoveryCodesMethod(),
                   "POST /v1/users/{user}/recovery-codes",
                   CodeMethods::renewRecoveryCodes))
-          .map(
-              rpc ->
-                  rpc.needs(TokenScope.ACCOUNT)
-                      .allow(Audience.SIGNED_IN)
-                      .since(EntryCodec.SECOND_FACTOR_FORMAT))
+          .map(rpc -> rpc.needs(TokenScope.ACCOUNT).allow(Audience.SIGNED_IN))
           .toList();
 
   private static final int SECRET_BYTES_MIN = 16;

@@ -9,7 +9,6 @@ import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.TokenScope;
 import parley.proto.records.PasskeyUsage;
 import parley.proto.records.StoredPasskey;
@@ -57,7 +56,6 @@ public record PasskeyMethods(Worker worker) {
                       PasskeyMethods::delete)
                   .needs(TokenScope.ACCOUNT)
                   .allow(Audience.SIGNED_IN))
-          .map(rpc -> rpc.since(EntryCodec.SECOND_FACTOR_FORMAT))
           .toList();
 
   /** WebAuthn allows 1,023 bytes. */

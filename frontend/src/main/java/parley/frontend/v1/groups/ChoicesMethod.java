@@ -15,7 +15,6 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.log.TokenScope;
 import parley.proto.v1.Group;
@@ -30,8 +29,7 @@ public record ChoicesMethod() {
                   ParleyGrpc.getUpdateGroupChoicesMethod(),
                   "PATCH /v1/groups/{group}/choices",
                   ChoicesMethod::update)
-              .needs(TokenScope.WRITE_FOLLOWS)
-              .since(EntryCodec.GROUP_FORMAT));
+              .needs(TokenScope.WRITE_FOLLOWS));
 
   private static final OwnRecords.Type<BoolValue> HIDDEN =
       new OwnRecords.Type<>(RecordKind.HIDDEN_GROUP, BoolValue.parser(), "hidden groups");

@@ -13,7 +13,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.TokenScope;
@@ -34,8 +33,7 @@ public record GroupDeletion() {
                   ParleyGrpc.getDeleteGroupMethod(),
                   "DELETE /v1/groups/{group}",
                   GroupDeletion::delete)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.GROUP_FORMAT));
+              .needs(TokenScope.ACCOUNT));
 
   private DeleteGroupResponse delete(Call call, DeleteGroupRequest request) {
     call.rules().checkAskedIfAny("user", request.getUser());
@@ -80,7 +78,7 @@ public record GroupDeletion() {
     }
     // A change of the settings allows posts again, so they must stay the same from here on.
     GroupView current = GroupAccess.find(call, request.getGroup());
-    return (current.reply().getDeleting() || !call.knows(EntryCodec.STRICT_FORMAT))
+    return current.reply().getDeleting()
         && Erasure.nextRemovals(call, group).isEmpty()
         && GroupMethods.delete(call, request.getUser(), current);
   }

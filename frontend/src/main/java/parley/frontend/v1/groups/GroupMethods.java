@@ -25,7 +25,6 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.TokenScope;
@@ -48,8 +47,7 @@ public record GroupMethods(Pages pages) {
   public static final List<Rpc<GroupMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getCreateGroupMethod(), "POST /v1/groups", GroupMethods::create)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.GROUP_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(ParleyGrpc.getGetGroupMethod(), "GET /v1/groups/{group}", GroupMethods::get)
               .seesGroups()
               .needs(TokenScope.READ_ACCOUNTS),
@@ -60,8 +58,7 @@ public record GroupMethods(Pages pages) {
                   ParleyGrpc.getUpdateGroupMethod(),
                   "PATCH /v1/groups/{group}",
                   GroupMethods::update)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.GROUP_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getListGroupPostsMethod(),
                   "GET /v1/groups/{group}/posts",
@@ -200,9 +197,7 @@ public record GroupMethods(Pages pages) {
             "closed",
             new ApiError(ErrorReason.GROUP_STAYS_CLOSED, text, group.ref().name()));
       }
-      Command wanted =
-          settings(
-              call, to, group, request, deleting && call.knows(EntryCodec.STRICT_FORMAT), false);
+      Command wanted = settings(call, to, group, request, deleting, false);
       if (wanted.equals(settings(call, to, group, UNCHANGED, group.reply().getDeleting(), false))
           || submit(call, to, wanted)) {
         return group.ref();
@@ -212,10 +207,8 @@ public record GroupMethods(Pages pages) {
 
   /** Deletes an empty group. Returns false if its settings have changed since they were read. */
   static boolean delete(Call call, String user, GroupView group) {
-    boolean isAudited =
-        GroupAccess.manage(call, user, group).isDeed()
-            || call.knows(EntryCodec.PENDING_DELETION_FORMAT);
-    Destination to = new Destination(group.ref(), isAudited);
+    GroupAccess.manage(call, user, group);
+    Destination to = new Destination(group.ref(), true);
     return submit(call, to, settings(call, to, group, UNCHANGED, false, true));
   }
 
@@ -255,7 +248,6 @@ public record GroupMethods(Pages pages) {
         throw new InvalidInput(
             "only_media", "'only_media' can't be combined with query, tag or own");
       }
-      call.requireFormat(EntryCodec.CLIP_FORMAT);
     }
     if (request.getOwn()) {
       return new OwnGroupPosts(pages).list(call, request, stretch, size);

@@ -30,7 +30,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.Outcome;
 import parley.log.TokenScope;
@@ -56,20 +55,17 @@ public record MemberMethods(Pages pages) {
                   ParleyGrpc.getJoinGroupMethod(),
                   "POST /v1/groups/{group}/members",
                   MemberMethods::join)
-              .needs(TokenScope.WRITE_FOLLOWS)
-              .since(EntryCodec.GROUP_FORMAT),
+              .needs(TokenScope.WRITE_FOLLOWS),
           Rpc.of(
                   ParleyGrpc.getSetGroupMemberMethod(),
                   "PUT /v1/groups/{group}/members/{member}",
                   MemberMethods::set)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.GROUP_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getRemoveGroupMemberMethod(),
                   "DELETE /v1/groups/{group}/members/{member}",
                   MemberMethods::remove)
-              .needs(TokenScope.WRITE_FOLLOWS)
-              .since(EntryCodec.GROUP_FORMAT),
+              .needs(TokenScope.WRITE_FOLLOWS),
           Rpc.of(
                   ParleyGrpc.getListGroupMembersMethod(),
                   "GET /v1/groups/{group}/members",
@@ -139,10 +135,8 @@ public record MemberMethods(Pages pages) {
    */
   private static List<String> toTell(
       Call call, Destination to, GroupView group, NamedUser member, GroupRole before) {
-    boolean tellsMember =
-        before == GroupRole.NONE
-            && call.knows(EntryCodec.STAFF_FORMAT)
-            && !call.caller().proves(member.name());
+    boolean tellsMember = before == GroupRole.NONE && !call.caller().proves(member.name());
+
     return Stream.concat(
             tellsMember ? Stream.of(member.name()) : Stream.empty(),
             to.isDeed() ? group.reply().getManagersList().stream() : Stream.empty())

@@ -84,7 +84,7 @@ public final class HealthNotifier {
     goodLooks = looksByHost.isEmpty() ? goodLooks + 1 : 0;
     isSettled &= role.isServing() && lasting.isEmpty();
     boolean isDue = !lasting.isEmpty() || goodLooks > LOOKS_WITHOUT_PROBLEM && !isSettled;
-    if (isDue && !isBusy && role.isServing() && host.services().knows(KIND.format())) {
+    if (isDue && !isBusy && role.isServing()) {
       isBusy = true;
       thread.execute(
           () -> {

@@ -18,7 +18,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.PostingKind;
@@ -41,8 +40,7 @@ public record ReadReceiptsMethod(Pages pages) {
                   ParleyGrpc.getGetReadReceiptsMethod(),
                   "GET /v1/users/{author}/posts/{index}/receipts",
                   ReadReceiptsMethod::get)
-              .needs(TokenScope.READ_STATUSES)
-              .since(EntryCodec.SAFEGUARD_FORMAT));
+              .needs(TokenScope.READ_STATUSES));
 
   private static final int BATCH_MEMBERS = 1_000;
   private static final int EXAMINED_MAX = 10_000;

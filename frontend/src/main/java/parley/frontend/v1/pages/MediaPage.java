@@ -4,14 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import parley.frontend.replicas.Query;
-import parley.log.EntryCodec;
 import parley.log.PostingKind;
 import parley.proto.v1.ListPostsResponse;
 import parley.proto.v1.Post;
 
 /**
  * Reads a page of posts with pictures or a clip from their own posting lists, so that other posts
- * cost nothing. Replicas have these lists from {@link EntryCodec#CLIP_FORMAT} on.
+ * cost nothing.
  */
 public record MediaPage(Stretch stretch, int size, PostDetails details) {
 

@@ -16,7 +16,6 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.i18n.SheetNotice;
 import parley.frontend.i18n.SheetText;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Poll;
 import parley.proto.store.PollResults;
@@ -121,15 +120,12 @@ public final class SheetMapping {
         .build();
   }
 
-  /** Adds what only newer sheets have. Asking for several people needs their log format. */
-  public static Sheet.Builder addRules(
-      Sheet.Builder sheet, NewSheet wanted, boolean isInGroup, int format) {
-    return format < EntryCodec.SEASON_FORMAT && !wanted.getSeveralPeople()
-        ? sheet
-        : sheet
-            .setWaitingList(true)
-            .setSeveralPeople(wanted.getSeveralPeople())
-            .setReminds(isInGroup && !wanted.getNoReminder());
+  /** Adds the rules of a new sheet. */
+  public static Sheet.Builder addRules(Sheet.Builder sheet, NewSheet wanted, boolean isInGroup) {
+    return sheet
+        .setWaitingList(true)
+        .setSeveralPeople(wanted.getSeveralPeople())
+        .setReminds(isInGroup && !wanted.getNoReminder());
   }
 
   /** Converts a valid event. A browser may know a newer zone than this JDK, so that is no error. */
@@ -257,11 +253,10 @@ public final class SheetMapping {
     // Hosts close only the sheets that they have in memory, and not always at once.
     boolean isOver =
         nowMs >= Poll.closesMs(millis(poll.getEndTime()), decode(sheet.getEvent())) + Poll.GRACE_MS;
-    sheet.setIsFinal(results.getClosed() || isOver).setCorrectable(results.getCorrectable());
+    sheet.setIsFinal(results.getClosed() || isOver).setCorrectable(true);
     if (withOwn) {
       boolean isBeforeEvent =
-          results.getCorrectable()
-              && !sheet.getIsFinal()
+          !sheet.getIsFinal()
               && !sheet.getCancelled()
               && nowMs < millis(sheet.getEvent().getStartTime());
       sheet

@@ -24,7 +24,7 @@ public record Viewer(String name, int id, boolean mayActAs) {
 
   /** Continues with the user of this name, or with nobody if there is no such user. */
   public static void find(PendingCall call, String name, Consumer<Viewer> then) {
-    if (name.isEmpty() || !call.services().hasConversations()) {
+    if (name.isEmpty()) {
       then.accept(NOBODY);
       return;
     }

@@ -16,7 +16,6 @@ import parley.frontend.error.Requester;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.store.RecordsReply;
 
@@ -39,8 +38,7 @@ public final class PersonalRulesCache implements NoticeListener, AccessListener 
 
   /** Continues with a user's rules, at once if they are cached. An unknown user has none. */
   public void read(String user, Requester requester, Consumer<PersonalRules> then) {
-    PersonalRules rules =
-        services.knows(EntryCodec.RECORD_FORMAT) ? cached.getIfPresent(user) : PersonalRules.NONE;
+    PersonalRules rules = cached.getIfPresent(user);
     if (rules != null) {
       then.accept(rules);
       return;

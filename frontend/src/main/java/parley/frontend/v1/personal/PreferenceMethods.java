@@ -7,13 +7,11 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.RecordKind;
 import parley.log.TokenScope;
 import parley.proto.v1.GetPreferencesRequest;
 import parley.proto.v1.ParleyGrpc;
-import parley.proto.v1.Post;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.UpdatePreferencesRequest;
 
@@ -52,15 +50,9 @@ public record PreferenceMethods(PersonalRulesCache personal) {
     checkLanguage("language", request.getLanguage());
     checkLanguage("locale", request.getLocale());
     checkLanguage("device_locale", request.getDeviceLocale());
-    if (request.getFollowersOnly()) {
-      call.requireFormat(EntryCodec.FOLLOWERS_DEFAULT_FORMAT);
-    }
     if (More.NONE.withPlainFieldsOf(request).flaw().isPresent()) {
       throw new InvalidInput(
           "quote_policy", "the quote_policy can be EVERYBODY, FOLLOWERS or NOBODY");
-    }
-    if (request.getLimitNewTalks() || request.getQuotePolicy() != Post.Policy.EVERYBODY) {
-      call.requireFormat(EntryCodec.POLICY_FORMAT);
     }
     Preferences saved =
         PREFERENCES
@@ -69,7 +61,7 @@ public record PreferenceMethods(PersonalRulesCache personal) {
                 0,
                 "language",
                 old -> changed(old.orElse(Preferences.getDefaultInstance()), request));
-    // Before log format 22, a post at this frontend would otherwise get the old defaults.
+    // This frontend's cache then has the new defaults.
     call.sync();
     return saved;
   }

@@ -20,7 +20,6 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.log.TokenScope;
 import parley.proto.store.RecordsReply;
@@ -105,7 +104,6 @@ public record RelationshipMethods() {
     InputRules.checkChars("note", request.getNote(), NOTE_CHARS_MAX);
     if (request.getHideBoosts()) {
       user.checkDiffers(other, "hide the boosts of");
-      call.requireFormat(EntryCodec.RELATIONSHIP_FORMAT);
     }
     OwnRecords<StringValue> notes = NOTES.open(call, user);
 

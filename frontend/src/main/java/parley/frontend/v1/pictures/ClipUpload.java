@@ -13,7 +13,6 @@ import parley.frontend.clips.ConversionQueue;
 import parley.frontend.error.ApiError;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.v1.steps.UserNames;
-import parley.log.EntryCodec;
 import parley.proto.v1.AddPictureRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Picture;
@@ -65,7 +64,7 @@ final class ClipUpload extends FileUpload<AddPictureRequest, Picture> {
     InputRules.checkDescription("opening.description", description);
     announcedBytes = message.getOpening().getSizeBytes();
     checkSize("opening.size_bytes", announcedBytes);
-    start(EntryCodec.CLIP_FORMAT);
+    start();
   }
 
   @Override

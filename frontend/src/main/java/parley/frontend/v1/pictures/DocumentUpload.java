@@ -8,7 +8,6 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.StreamCall;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.v1.steps.UserNames;
-import parley.log.EntryCodec;
 import parley.log.Picture;
 import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.Document;
@@ -39,7 +38,7 @@ final class DocumentUpload extends BufferedUpload<AddDocumentRequest, Document> 
     name = DocumentType.trimName(message.getOpening().getName());
     type = DocumentType.ofName("opening.name", name);
     checkSize("opening.size_bytes", message.getOpening().getSizeBytes());
-    start(EntryCodec.POLL_FORMAT);
+    start();
   }
 
   @Override

@@ -20,7 +20,6 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OpeningStream;
-import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.UserNames;
 import parley.log.Command;
 import parley.log.Outcome;
@@ -109,9 +108,9 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
     user = NamedUser.checked(services.rules(), "opening.user", name);
   }
 
-  /** Authorizes the opening's user, and waits for a place. All hosts must know the log format. */
-  final void start(int format) {
-    ReadBarrier.whenCurrent(this, format, () -> enter(user, this::checkAccount));
+  /** Authorizes the opening's user, and waits for a place. */
+  final void start() {
+    whenCurrent(() -> enter(user, this::checkAccount));
   }
 
   private void checkAccount(PrivateAccount account) {

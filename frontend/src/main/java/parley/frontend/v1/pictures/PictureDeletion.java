@@ -73,8 +73,7 @@ final class PictureDeletion {
     for (long index : indexes) {
       Command use = found.commands().get(index);
       if (use instanceof Command.Post post && UploadedPictures.isPostWith(post, file)) {
-        Command removal =
-            Command.RemovePost.of(post, index, false, call.services().logFormat().getAsInt());
+        Command removal = Command.RemovePost.of(post, index, false);
         if (found.group(index).isNone()) {
           removals.add(removal);
           posts++;
@@ -90,11 +89,7 @@ final class PictureDeletion {
       } else if (use instanceof Command.Report report
           && report.copied().stream().anyMatch(copy -> UploadedPictures.isPostWith(copy, file))) {
         removals.add(
-            Command.CloseReport.of(
-                report,
-                index,
-                Command.CloseReport.Result.ACTION_TAKEN,
-                call.services().logFormat().getAsInt()));
+            Command.CloseReport.of(report, index, Command.CloseReport.Result.ACTION_TAKEN));
         others++;
       } else if (use instanceof Command.TalkMessage message
           && UploadedPictures.isPostWith(message.asPost(), file)) {

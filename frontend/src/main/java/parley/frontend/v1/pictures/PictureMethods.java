@@ -19,7 +19,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.PendingPost;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.log.TokenScope;
@@ -42,26 +41,22 @@ public record PictureMethods(MessageReader messages, Conversions conversions) {
                   ParleyGrpc.getGetPictureMethod(),
                   "GET /v1/users/{user}/pictures/{id}",
                   PictureMethods::get)
-              .needs(TokenScope.WRITE_MEDIA)
-              .since(EntryCodec.PICTURE_FORMAT),
+              .needs(TokenScope.WRITE_MEDIA),
           Rpc.of(
                   ParleyGrpc.getUpdatePictureMethod(),
                   "PATCH /v1/users/{user}/pictures/{id}",
                   PictureMethods::update)
-              .needs(TokenScope.WRITE_MEDIA)
-              .since(EntryCodec.PICTURE_FORMAT),
+              .needs(TokenScope.WRITE_MEDIA),
           Rpc.of(
                   ParleyGrpc.getDeletePictureMethod(),
                   "DELETE /v1/pictures/{name}",
                   PictureMethods::delete)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.PICTURE_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getCancelClipMethod(),
                   "DELETE /v1/users/{user}/clips/{id}",
                   PictureMethods::cancel)
-              .needs(TokenScope.WRITE_MEDIA)
-              .since(EntryCodec.CLIP_FORMAT));
+              .needs(TokenScope.WRITE_MEDIA));
 
   private static final ApiError ADMINISTRATORS_ONLY =
       new ApiError(
@@ -149,7 +144,7 @@ public record PictureMethods(MessageReader messages, Conversions conversions) {
   /** Returns false if one of these posts has been published or changed meanwhile. */
   private static boolean describeInScheduledPosts(
       Call call, NamedUser user, parley.log.Picture picture) {
-    if (!call.caller().proves(user.name()) || !call.knows(EntryCodec.PROTECTED_FORMAT)) {
+    if (!call.caller().proves(user.name())) {
       return true;
     }
     List<PendingPost> described =

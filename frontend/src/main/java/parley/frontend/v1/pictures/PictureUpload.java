@@ -9,7 +9,6 @@ import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.pictures.TranscodedPicture;
 import parley.frontend.v1.steps.UserNames;
-import parley.log.EntryCodec;
 import parley.proto.v1.AddPictureRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Picture;
@@ -34,7 +33,7 @@ final class PictureUpload extends BufferedUpload<AddPictureRequest, Picture> {
     description = message.getOpening().getDescription();
     InputRules.checkDescription("opening.description", description);
     checkSize("opening.size_bytes", message.getOpening().getSizeBytes());
-    start(EntryCodec.PICTURE_FORMAT);
+    start();
   }
 
   @Override

@@ -25,7 +25,6 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.PendingPost;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.PostCommands.AddPicture;
@@ -90,7 +89,7 @@ public final class UploadedPictures {
       boolean documents,
       LongFunction<ApiError> missing) {
     call.sync();
-    call.requireFormat(documents ? EntryCodec.POLL_FORMAT : EntryCodec.PICTURE_FORMAT);
+
     if (!call.actAs(user).isProtected() && !call.caller().mayActAs(user.name()) && !ids.isEmpty()) {
       // The upload is from before the password was removed, and may belong to a private post.
       throw missing.apply(ids.get(0));
@@ -172,7 +171,7 @@ public final class UploadedPictures {
     }
     List<Long> shown = new ArrayList<>(uses);
     shown.removeAll(additions);
-    if (!shown.isEmpty() && call.knows(EntryCodec.TALK_FORMAT)) {
+    if (!shown.isEmpty()) {
       // An edit stays in the list after its post is deleted. A post that remains is listed itself.
       shown.removeAll(
           call.ask(Reader.HOST, call.newest(PostingKind.edits(key), USES)).lists().get(0));

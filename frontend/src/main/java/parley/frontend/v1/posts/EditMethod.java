@@ -25,7 +25,6 @@ import parley.frontend.v1.writing.PostChange;
 import parley.frontend.v1.writing.PostPipeline;
 import parley.frontend.v1.writing.PublishedPost;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.LinkPreview;
 import parley.log.More;
@@ -57,8 +56,7 @@ public record EditMethod(Pages pages) {
                   ParleyGrpc.getUpdatePostMethod(),
                   "PUT /v1/users/{author}/posts/{index}",
                   EditMethod::update)
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.TALK_FORMAT));
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES));
 
   private static final Splitter WORDS = Splitter.on(CharMatcher.whitespace()).omitEmptyStrings();
 
@@ -82,7 +80,7 @@ public record EditMethod(Pages pages) {
     long index = request.getIndex();
     ApiError gone = CallError.noPost("index", author.name(), index);
     while (true) {
-      long readIndex = call.knows(EntryCodec.SAFEGUARD_FORMAT) ? call.asOf() : 0;
+      long readIndex = call.asOf();
       LoggedPost found =
           call.ask(call.readerAs(author.name()), Lookup.post(index))
               .filter(it -> it.post().author().equals(author.name()))
@@ -139,7 +137,7 @@ public record EditMethod(Pages pages) {
             .reply()
             .getPollsOrDefault(index, PollResults.getDefaultInstance());
     long nowMs = call.services().time().nowMs();
-    if (results.getCorrectable() && !results.getClosed() && nowMs < poll.closesMs()) {
+    if (!results.getClosed() && nowMs < poll.closesMs()) {
       return poll.revised()
           .recording(SheetCorrection.ofText(rewords).setBy(author.name()).setTimeMs(nowMs).build());
     }

@@ -132,8 +132,7 @@ record NewAnswer(Tally tally, List<Choice> choices) {
   /** Returns whether a member who has answered promises nothing new. She may until the event. */
   boolean backsOut() {
     List<String> options = tally.poll().options();
-    return tally.results().getCorrectable()
-        && tally.results().getOwnAnswer() != 0
+    return tally.results().getOwnAnswer() != 0
         && added().stream()
             .allMatch(
                 it ->

@@ -27,7 +27,6 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.RecordKind;
@@ -50,12 +49,10 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
       List.of(
           Rpc.of(ParleyGrpc.getPinPostMethod(), "PUT /v1/posts/{index}/pin", PinMethods::pin)
               .fromAnywhere()
-              .needs(TokenScope.WRITE_ACCOUNTS)
-              .since(EntryCodec.POLL_FORMAT),
+              .needs(TokenScope.WRITE_ACCOUNTS),
           Rpc.of(ParleyGrpc.getUnpinPostMethod(), "DELETE /v1/posts/{index}/pin", PinMethods::unpin)
               .fromAnywhere()
-              .needs(TokenScope.WRITE_ACCOUNTS)
-              .since(EntryCodec.POLL_FORMAT),
+              .needs(TokenScope.WRITE_ACCOUNTS),
           Rpc.of(ParleyGrpc.getListPinnedPostsMethod(), "GET /v1/pins/{owner}", PinMethods::list)
               .needs(TokenScope.READ_STATUSES));
 

@@ -24,7 +24,6 @@ import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.writing.DraftRules;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
@@ -61,8 +60,7 @@ public record PolicyMethods(Pages pages) {
                   ParleyGrpc.getCloseThreadMethod(),
                   "PUT /v1/posts/{index}/closure",
                   PolicyMethods::close)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.POLICY_FORMAT));
+              .needs(TokenScope.ACCOUNT));
 
   private static final OwnRecords.Type<PolicyChange> CHANGES =
       new OwnRecords.Type<>(
@@ -133,8 +131,7 @@ public record PolicyMethods(Pages pages) {
         .setClosed(!rules.getClosedBy().isEmpty())
         .setMayReply(!rules.getReplyDenied())
         .setMayModerate(
-            call.knows(EntryCodec.POLICY_FORMAT)
-                && moderates(call, groupOf(found, index))
+            moderates(call, groupOf(found, index))
                 && WriteRule.mayModerateThread(
                     user.name(), rules.getRootAuthor(), rules.getClosedBy()))
         .build();

@@ -10,7 +10,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetPollRequest;
@@ -39,8 +38,7 @@ public record PollMethods() {
           Rpc.of(ParleyGrpc.getGetPollMethod(), "GET /v1/posts/{index}/poll", PollMethods::get)
               .needs(TokenScope.READ_STATUSES),
           Rpc.of(ParleyGrpc.getVoteMethod(), "POST /v1/posts/{index}/poll/votes", PollMethods::vote)
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.POLL_FORMAT));
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES));
 
   private Poll get(Call call, GetPollRequest request) {
     InputRules.checkIndex("index", request.getIndex());

@@ -24,7 +24,6 @@ import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.writing.Draft;
 import parley.frontend.v1.writing.PostPipeline;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.TokenScope;
@@ -52,15 +51,13 @@ public record PostMethods(PostPipeline pipeline) {
                   "POST /v1/groups/{group}/posts",
                   PostMethods::createInGroup)
               .fromAnywhere()
-              .needs(CreateGroupPostRequest.class, PostMethods::scopes)
-              .since(EntryCodec.GROUP_FORMAT),
+              .needs(CreateGroupPostRequest.class, PostMethods::scopes),
           Rpc.onLoop(
                   ParleyGrpc.getCreateFollowersPostMethod(),
                   "POST /v1/users/{author}/followers-posts",
                   PostMethods::createForFollowers)
               .fromAnywhere()
-              .needs(TokenScope.WRITE_STATUSES)
-              .since(EntryCodec.PROTECTED_FORMAT),
+              .needs(TokenScope.WRITE_STATUSES),
           Rpc.of(
                   ParleyGrpc.getDeletePostMethod(),
                   "DELETE /v1/users/{author}/posts/{index}",
@@ -115,9 +112,7 @@ public record PostMethods(PostPipeline pipeline) {
     if (request.getKeepPictures() && !moderates) {
       commands.addAll(UploadedPictures.renewals(post));
     }
-    commands.add(
-        Command.RemovePost.of(
-            post, index, !commands.isEmpty(), call.services().logFormat().getAsInt()));
+    commands.add(Command.RemovePost.of(post, index, !commands.isEmpty()));
     call.submit(
             Write.of(commands)
                 .to(new Destination(found.group(), moderates))
@@ -158,9 +153,6 @@ public record PostMethods(PostPipeline pipeline) {
             && call.ask(Queries.group(group.id()))
                 .filter(it -> it.isManager() || it.isMember() && isAuthor)
                 .isPresent();
-    if (!hasRole && isAuthor) {
-      call.requireFormat(EntryCodec.STRICT_FORMAT);
-    }
     if (hasRole || isAuthor || caller.moderates() && OpenReports.include(call, found.index())) {
       return true;
     }

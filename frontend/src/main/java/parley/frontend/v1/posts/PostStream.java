@@ -3,7 +3,6 @@ package parley.frontend.v1.posts;
 import io.grpc.Status;
 import java.util.List;
 import parley.frontend.call.CommandResult;
-import parley.frontend.call.FormatFeatures;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.StreamCall;
 import parley.frontend.call.Write;
@@ -24,7 +23,6 @@ import parley.frontend.v1.writing.DraftRules;
 import parley.frontend.v1.writing.PostPipeline;
 import parley.frontend.v1.writing.PostingRights;
 import parley.log.Command;
-import parley.log.More;
 import parley.log.Outcome;
 import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
@@ -124,16 +122,11 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
       return;
     }
     Draft draft = DraftRules.validate(services.rules(), Draft.of(post, author, writer));
-    Command.Post command =
-        PostPipeline.assemble(draft, defaults, services.time().nowMs(), services.format());
+    Command.Post command = PostPipeline.assemble(draft, defaults, services.time().nowMs());
     // Each format and each valid batch.bytes.max allow a bare text.
     if (!command.more().isEmpty()) {
-      int format = More.decode(command.more()).format();
-      if (!services.knows(format)) {
-        fail(FormatFeatures.notYet(format));
-        return;
-      }
-      services.writer().checkSize(Write.of(command).by(caller()).sizedBy("post.text"));
+
+      services.writer().check(Write.of(command).by(caller()).sizedBy("post.text"));
     }
     take(command);
     maybeRequest();

@@ -19,7 +19,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.writing.PostPipeline;
 import parley.frontend.v1.writing.PublishedPost;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.PostingKind;
@@ -39,14 +38,12 @@ public record QuoteMethods(Pages pages) {
                   ParleyGrpc.getListQuotesMethod(),
                   "GET /v1/posts/{index}/quotes",
                   QuoteMethods::list)
-              .needs(TokenScope.READ_STATUSES)
-              .since(EntryCodec.QUOTE_FORMAT),
+              .needs(TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getDetachQuoteMethod(),
                   "DELETE /v1/users/{user}/quotes/{index}",
                   QuoteMethods::detach)
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.QUOTE_FORMAT));
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES));
 
   private ListQuotesResponse list(Call call, ListQuotesRequest request) {
     long index = request.getIndex();

@@ -33,7 +33,6 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostCommands.React;
 import parley.log.PostingKind;
@@ -65,15 +64,13 @@ public record ReactionMethods(Pages pages) {
                   "PUT /v1/users/{user}/reactions/{reaction}/{index}",
                   ReactionMethods::add)
               .fromAnywhere()
-              .needs(AddReactionRequest.class, it -> scopesToWrite(it.getReaction()))
-              .since(EntryCodec.CONVERSATION_FORMAT),
+              .needs(AddReactionRequest.class, it -> scopesToWrite(it.getReaction())),
           Rpc.of(
                   ParleyGrpc.getRemoveReactionMethod(),
                   "DELETE /v1/users/{user}/reactions/{reaction}/{index}",
                   ReactionMethods::remove)
               .fromAnywhere()
-              .needs(RemoveReactionRequest.class, it -> scopesToWrite(it.getReaction()))
-              .since(EntryCodec.CONVERSATION_FORMAT),
+              .needs(RemoveReactionRequest.class, it -> scopesToWrite(it.getReaction())),
           Rpc.of(
                   ParleyGrpc.getListReactedPostsMethod(),
                   "GET /v1/users/{user}/reactions/{reaction}",

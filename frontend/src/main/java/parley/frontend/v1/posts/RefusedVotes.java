@@ -62,8 +62,7 @@ final class RefusedVotes {
       Step step =
           new SheetWork(
                   post.author(), post.index(), SheetAction.newBuilder().setRemind(round), last)
-              .telling(List.of(user))
-              .in(call.services().format());
+              .telling(List.of(user));
       if (!call.submit(Write.of(step).by(Principal.OPERATOR).in(post.group())).isConflict()) {
         return;
       }

@@ -30,7 +30,6 @@ import parley.frontend.v1.writing.DraftRules;
 import parley.frontend.v1.writing.PostPipeline;
 import parley.frontend.v1.writing.PostingRights;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
@@ -61,8 +60,7 @@ public record SeriesMethods(PersonalRulesCache personal) {
       List.of(
           Rpc.of(ParleyGrpc.getCreateSeriesMethod(), "POST /v1/series", SeriesMethods::create)
               .seesGroups()
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.SEASON_FORMAT),
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getGetSeriesMethod(),
                   "GET /v1/users/{user}/series/{id}",
@@ -74,15 +72,13 @@ public record SeriesMethods(PersonalRulesCache personal) {
                   "PATCH /v1/users/{user}/series/{id}",
                   SeriesMethods::update)
               .seesGroups()
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.SEASON_FORMAT),
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getEndSeriesMethod(),
                   "DELETE /v1/users/{user}/series/{id}",
                   SeriesMethods::end)
               .seesGroups()
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.SEASON_FORMAT));
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES));
 
   private static final int DAYS_AHEAD = 6;
   private static final int DAYS_AHEAD_MAX = 28;
@@ -156,8 +152,7 @@ public record SeriesMethods(PersonalRulesCache personal) {
       Call call, CreateSeriesRequest request, Draft draft, GroupRef group, long key) {
     long nowMs = call.services().time().nowMs();
     Preferences defaults = call.ask(personal.of(draft.author())).defaults();
-    More more =
-        More.decode(PostPipeline.assemble(draft, defaults, 0, EntryCodec.SEASON_FORMAT).more());
+    More more = More.decode(PostPipeline.assemble(draft, defaults, 0).more());
     Poll poll = more.poll().orElseThrow();
     Sheet sheet = poll.sheet().orElseThrow();
     Sheet.Event event = sheet.getEvent();

@@ -12,7 +12,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.writing.DraftRules;
 import parley.frontend.v1.writing.PostChange;
 import parley.frontend.v1.writing.PostPipeline;
-import parley.log.EntryCodec;
 import parley.log.LinkPreview;
 import parley.log.More;
 import parley.log.Poll;
@@ -62,9 +61,7 @@ final class SheetCorrection {
     }
     if (request.hasEndTime()) {
       endAt(SheetMapping.millis(request.getEndTime()));
-    } else if (call.knows(EntryCodec.ORGANIZER_FORMAT)
-        && !tally.hasEnded(call)
-        && !request.getEnd()) {
+    } else if (!tally.hasEnded(call) && !request.getEnd()) {
       keepEndBeforeEvent();
     }
     changeOptions(request.getOptionsList());
@@ -91,10 +88,8 @@ final class SheetCorrection {
       return Optional.empty();
     }
 
-    if (call.knows(EntryCodec.ORGANIZER_FORMAT)) {
-      changes.forEach(
-          change -> poll = poll.recording(change.setBy(organizer).setTimeMs(nowMs).build()));
-    }
+    changes.forEach(
+        change -> poll = poll.recording(change.setBy(organizer).setTimeMs(nowMs).build()));
     return Optional.of(
         corrects
             ? new PostChange.Edit(text, withPreview(more).withPoll(poll))

@@ -18,7 +18,6 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.writing.PostChange;
-import parley.log.EntryCodec;
 import parley.log.TokenScope;
 import parley.proto.store.SheetClaim;
 import parley.proto.store.SheetReply;
@@ -49,8 +48,7 @@ public record SheetMethods(RandomGenerator random) {
                   "PUT /v1/posts/{index}/sheet/answers/{user}",
                   SheetMethods::answer)
               .seesGroups()
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.SHEET_FORMAT),
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getListSheetAnswersMethod(),
                   "GET /v1/posts/{index}/sheet/answers",
@@ -62,22 +60,19 @@ public record SheetMethods(RandomGenerator random) {
                   "PATCH /v1/posts/{index}/sheet",
                   SheetMethods::update)
               .seesGroups()
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.SHEET_FORMAT),
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getRemoveSheetAnswerMethod(),
                   "POST /v1/posts/{index}/sheet/removals",
                   SheetMethods::remove)
               .seesGroups()
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.ORGANIZER_FORMAT),
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getRemindSheetMethod(),
                   "POST /v1/posts/{index}/sheet/reminders",
                   SheetMethods::remind)
               .seesGroups()
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.SHEET_FORMAT),
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getListAnswerNamesMethod(),
                   "GET /v1/users/{user}/answer-names",
@@ -184,12 +179,6 @@ public record SheetMethods(RandomGenerator random) {
         parley.log.Poll.SHEET_OPTIONS_MAX,
         "options",
         "per sign-up");
-    if (request.hasText()
-        || request.hasEndTime()
-        || request.getOptionsCount() > 0
-        || request.getCancel()) {
-      call.requireFormat(EntryCodec.ORGANIZER_FORMAT);
-    }
     while (true) {
       Tally tally = readOrganized(call, user, request.getIndex(), "change it");
       Optional<PostChange> change = new SheetCorrection(call, user.name(), tally).apply(request);

@@ -15,7 +15,6 @@ import parley.frontend.v1.writing.PostChange;
 import parley.frontend.v1.writing.PostPipeline;
 import parley.frontend.v1.writing.PublishedPost;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Poll;
@@ -28,9 +27,7 @@ record Tally(
   /** The index may be that of a boost. */
   static Tally read(Call call, long index) {
     ApiError noPoll = CallError.nothingAt(ErrorReason.POLL_NOT_FOUND, "poll", index);
-    if (!call.knows(EntryCodec.POLL_FORMAT)) {
-      throw noPoll;
-    }
+
     long asOf = call.asOf();
     Lookup.Found found = call.ask(new Lookup().command(index).poll(index));
     PostPlace place = found.post(index);

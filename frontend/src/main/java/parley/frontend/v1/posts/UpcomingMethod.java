@@ -23,7 +23,6 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.PlannedSeries;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.TokenScope;
 import parley.proto.store.PollResults;
 import parley.proto.store.SheetClaim;
@@ -125,13 +124,10 @@ public record UpcomingMethod() {
 
   /** Reads the entries of a signed-in reader. Blocks. */
   private static ListUpcomingResponse read(Call call, ListUpcomingRequest request) {
-    if (!call.knows(EntryCodec.ORGANIZER_FORMAT)) {
-      return ListUpcomingResponse.getDefaultInstance();
-    }
+
     long nowMs = call.services().time().nowMs();
     SheetRequest.Builder which = SheetRequest.newBuilder();
     if (!request.getGroup().isEmpty()) {
-      call.requireFormat(EntryCodec.SEASON_FORMAT);
       which.setGroup(GroupAccess.find(call, request.getUser(), request.getGroup()).ref().id());
     }
     // A date moves from its series to the sheets, so the opposite order could miss it.

@@ -34,7 +34,7 @@ final class Broadcasts {
   /** Those with a post alert for the user or group with this id. */
   record AlertedBy(int source) implements Audience {}
 
-  /** Those with any post alert. Needs log format 16. */
+  /** Those with any post alert. */
   record AlertOwners() implements Audience {}
 
   private final Executor loop;

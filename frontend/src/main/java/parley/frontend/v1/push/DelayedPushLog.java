@@ -46,7 +46,7 @@ record DelayedPushLog(FrontendServices services, BooleanSupplier isOn) {
    */
   void save(String user, Devices devices, long upTo, Runnable then) {
     DelayedPushes delayed = devices.delayedAt(upTo);
-    if (devices.isSaved(delayed) || !services.knows(KIND.format())) {
+    if (devices.isSaved(delayed) || !services.writer().hasFormat(KIND.format())) {
       then.run();
       return;
     }

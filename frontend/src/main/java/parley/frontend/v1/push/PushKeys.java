@@ -10,7 +10,6 @@ import parley.frontend.push.PushSettings;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.v1.steps.Call;
 import parley.log.Command;
-import parley.log.EntryCodec;
 
 /**
  * Shows the public key of the cluster, and makes it when somebody first asks for it. So a cluster
@@ -36,8 +35,7 @@ public final class PushKeys {
    * outdated now.
    */
   public boolean maybeCreate(Call call, CommunityView view) {
-    boolean isMissing =
-        settings.isOn() && call.knows(EntryCodec.TALK_FORMAT) && view.pushKey().isEmpty();
+    boolean isMissing = settings.isOn() && view.pushKey().isEmpty();
     if (isMissing) {
       call.submit(Write.of(proposal.get()).by(Principal.OPERATOR)).check();
     }

@@ -17,7 +17,6 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.TokenScope;
 import parley.proto.store.AccountRequest;
@@ -36,20 +35,16 @@ public record PushMethods(PushKeys keys, PushSettings settings) {
   public static final List<Rpc<PushMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getSetPushMethod(), "PUT /v1/users/{user}/push", PushMethods::set)
-              .needs(TokenScope.PUSH)
-              .since(EntryCodec.TALK_FORMAT),
+              .needs(TokenScope.PUSH),
           Rpc.of(ParleyGrpc.getGetPushMethod(), "GET /v1/users/{user}/push", PushMethods::get)
-              .needs(TokenScope.PUSH)
-              .since(EntryCodec.TALK_FORMAT),
+              .needs(TokenScope.PUSH),
           Rpc.of(
                   ParleyGrpc.getDeletePushMethod(),
                   "DELETE /v1/users/{user}/push",
                   PushMethods::delete)
-              .needs(TokenScope.PUSH)
-              .since(EntryCodec.TALK_FORMAT),
+              .needs(TokenScope.PUSH),
           Rpc.of(ParleyGrpc.getRenewPushKeyMethod(), "POST /v1/push-key", PushMethods::renewKey)
-              .allow(Audience.ADMINISTRATORS)
-              .since(EntryCodec.RETENTION_FORMAT));
+              .allow(Audience.ADMINISTRATORS));
 
   private static final ApiError OFF =
       new ApiError(

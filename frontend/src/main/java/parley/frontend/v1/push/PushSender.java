@@ -12,7 +12,6 @@ import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
 import parley.frontend.v1.notifications.NotificationMethods;
 import parley.frontend.v1.personal.PersonalRulesCache;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.RecordKind;
 
@@ -51,7 +50,7 @@ public final class PushSender implements PrimaryRole.Work, NoticeListener, AutoC
     if (settings.isOn()) {
       services.timeline().onNotices(this);
       shifts = () -> new Shift(loop, services, personal, notifications, settings, client);
-      role.run(EntryCodec.TALK_FORMAT, this);
+      role.run(this);
     }
   }
 

@@ -21,7 +21,6 @@ import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.push.PushQueue.Priority;
 import parley.frontend.v1.push.PushQueue.Subscriber;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.proto.records.DelayedPushes;
 import parley.proto.store.UsersReply;
@@ -192,10 +191,7 @@ final class Shift {
         .announcedTo()
         .forEach(group -> broadcasts.add(Broadcasts.ofAnnouncement(group), markIndex));
     broadcasts.add(
-        found.isComplete() && services.knows(EntryCodec.MAIL_FORMAT)
-            ? new Broadcasts.AlertOwners()
-            : new Broadcasts.Everybody(),
-        markIndex);
+        found.isComplete() ? new Broadcasts.AlertOwners() : new Broadcasts.Everybody(), markIndex);
     hasReplayed = true;
     broadcasts.advance();
   }

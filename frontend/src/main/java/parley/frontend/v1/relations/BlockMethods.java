@@ -8,7 +8,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.TokenScope;
 import parley.proto.store.UsersRequest;
 import parley.proto.v1.BlockUserRequest;
@@ -28,15 +27,13 @@ public record BlockMethods(Pages pages) {
                   "PUT /v1/users/{user}/blocked/{blocked}",
                   BlockMethods::block)
               // Needs proof, because unblocking does not bring a follower back.
-              .needs(TokenScope.WRITE_BLOCKS)
-              .since(EntryCodec.COMMUNITY_FORMAT),
+              .needs(TokenScope.WRITE_BLOCKS),
           Rpc.of(
                   ParleyGrpc.getUnblockUserMethod(),
                   "DELETE /v1/users/{user}/blocked/{blocked}",
                   BlockMethods::unblock)
               .fromAnywhere()
-              .needs(TokenScope.WRITE_BLOCKS)
-              .since(EntryCodec.COMMUNITY_FORMAT),
+              .needs(TokenScope.WRITE_BLOCKS),
           Rpc.of(
                   ParleyGrpc.getListBlockedMethod(),
                   "GET /v1/users/{user}/blocked",

@@ -129,14 +129,11 @@ public record FollowMethods(Pages pages) {
 
   /**
    * Sends an Unfollow with this host's authority, because the log takes it only in the follower's
-   * name. Before format 7, the log refuses it if the follower is suspended. The error does not name
-   * that reason, which only administrators may know.
+   * name.
    */
   private static boolean unfollowFor(Call call, String follower, String followee) {
-    String text = "'{name}' can't be removed from your followers now; a block ends the follow, too";
+
     return call.submit(Write.of(new Command.Unfollow(follower, followee)).by(Principal.OPERATOR))
-        .failWith(
-            new ApiError(ErrorReason.FOLLOWER_NOT_REMOVABLE, text, follower), Outcome.NOT_PROVEN)
         .check(Outcome.INVALID_USER);
   }
 

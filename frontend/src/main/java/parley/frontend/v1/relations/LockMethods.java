@@ -10,7 +10,6 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.TokenScope;
 import parley.proto.store.UsersRequest;
@@ -31,8 +30,7 @@ public record LockMethods(Pages pages) {
                   ParleyGrpc.getSetLockedMethod(),
                   "PUT /v1/users/{user}/locked",
                   LockMethods::setLocked)
-              .needs(TokenScope.WRITE_ACCOUNTS)
-              .since(EntryCodec.PROTECTED_FORMAT),
+              .needs(TokenScope.WRITE_ACCOUNTS),
           Rpc.of(
                   ParleyGrpc.getListFollowRequestsMethod(),
                   "GET /v1/users/{user}/followRequests",
@@ -42,14 +40,12 @@ public record LockMethods(Pages pages) {
                   ParleyGrpc.getApproveFollowRequestMethod(),
                   "PUT /v1/users/{user}/followRequests/{follower}",
                   LockMethods::approve)
-              .needs(TokenScope.WRITE_FOLLOWS)
-              .since(EntryCodec.PROTECTED_FORMAT),
+              .needs(TokenScope.WRITE_FOLLOWS),
           Rpc.of(
                   ParleyGrpc.getRejectFollowRequestMethod(),
                   "DELETE /v1/users/{user}/followRequests/{follower}",
                   LockMethods::reject)
-              .needs(TokenScope.WRITE_FOLLOWS)
-              .since(EntryCodec.PROTECTED_FORMAT));
+              .needs(TokenScope.WRITE_FOLLOWS));
 
   private SetLockedResponse setLocked(Call call, SetLockedRequest request) {
     NamedUser user = call.user("user", request.getUser());

@@ -2,7 +2,6 @@ package parley.frontend.v1.relations;
 
 import com.google.protobuf.BoolValue;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.v1.pages.PageSize;
@@ -13,7 +12,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.log.TokenScope;
 import parley.proto.store.Profile;
@@ -41,8 +39,7 @@ public record MuteMethods(Pages pages) {
                   "DELETE /v1/users/{user}/muted/{muted}",
                   MuteMethods::unmute)
               .fromAnywhere()
-              .needs(TokenScope.WRITE_MUTES)
-              .since(EntryCodec.CONVERSATION_FORMAT),
+              .needs(TokenScope.WRITE_MUTES),
           Rpc.of(
                   ParleyGrpc.getListMutedMethod(),
                   "GET /v1/users/{user}/muted",
@@ -67,11 +64,8 @@ public record MuteMethods(Pages pages) {
           "the seconds are %d; use 0 for a mute without an end, or up to %d"
               .formatted(seconds, SECONDS_MAX));
     }
-    call.requireFormat(seconds == 0 ? EntryCodec.CONVERSATION_FORMAT : EntryCodec.AUDIENCE_FORMAT);
+
     boolean keeps = request.getKeepNotifications();
-    if (keeps) {
-      call.requireFormat(EntryCodec.RELATIONSHIP_FORMAT);
-    }
     long untilMs = 0;
     if (seconds != 0) {
       // A frontend that has just started learns the cluster's time with the newest index.
@@ -80,11 +74,13 @@ public record MuteMethods(Pages pages) {
     }
     call.requireRoom("users or follows");
     // The record comes first, because it has no effect without the mute.
-    Optional<Profile> outdated =
-        relation.requireOther().filter(found -> found.getNotificationsKept() != keeps);
-    outdated.ifPresent(found -> keepNotifications(call, user, found.getId(), keeps));
+    Profile muted = relation.requireOther();
+    boolean isOutdated = muted.getNotificationsKept() != keeps;
+    if (isOutdated) {
+      keepNotifications(call, user, muted.getId(), keeps);
+    }
     boolean changed = relation.begin(new Command.Mute(user.name(), other.name(), false, untilMs));
-    return MuteUserResponse.newBuilder().setChanged(changed || outdated.isPresent()).build();
+    return MuteUserResponse.newBuilder().setChanged(changed || isOutdated).build();
   }
 
   private static void keepNotifications(Call call, NamedUser user, long other, boolean keeps) {

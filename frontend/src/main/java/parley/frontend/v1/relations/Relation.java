@@ -6,7 +6,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.proto.store.Profile;
 
@@ -45,22 +44,16 @@ record Relation(Call call, NamedUser user, NamedUser other) {
     return sent;
   }
 
-  /**
-   * Fails unless the other user exists for this one. The log's outcomes ignore most blocks.
-   *
-   * @return that user; empty until all hosts know blocks
-   */
-  Optional<Profile> requireOther() {
-    if (!call.knows(EntryCodec.COMMUNITY_FORMAT)) {
-      return Optional.empty();
-    }
+  /** Fails unless the other user exists for this one. The log's outcomes ignore most blocks. */
+  Profile requireOther() {
+
     call.sync();
     Optional<Profile> found = findOther();
     if (found.isEmpty()) {
       call.actAs(user);
       throw CallError.noUser(other);
     }
-    return found;
+    return found.get();
   }
 
   /** Reads the other user as this one sees them. */

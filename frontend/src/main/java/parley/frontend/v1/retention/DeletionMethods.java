@@ -45,14 +45,12 @@ public record DeletionMethods(Pages pages) {
                   ParleyGrpc.getListPendingDeletionsMethod(),
                   "GET /v1/pending-deletions",
                   DeletionMethods::list)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.PENDING_DELETION_FORMAT),
+              .needs(TokenScope.ACCOUNT),
           Rpc.of(
                   ParleyGrpc.getUndoDeletionMethod(),
                   "DELETE /v1/pending-deletions/{name}",
                   DeletionMethods::undo)
-              .needs(TokenScope.ACCOUNT)
-              .since(EntryCodec.PENDING_DELETION_FORMAT));
+              .needs(TokenScope.ACCOUNT));
 
   /** Begins the deletion of another user's account. */
   public static void schedule(Call call, NamedUser user, int rule) {
@@ -81,7 +79,6 @@ public record DeletionMethods(Pages pages) {
   }
 
   private static CommandResult begin(Call call, String user, GroupRef group, int rule) {
-    call.requireFormat(EntryCodec.PENDING_DELETION_FORMAT);
     while (true) {
       Clock clock = RetentionMethods.policy(call, GroupRef.NONE).clock();
       SetDeletion wait =
@@ -105,7 +102,6 @@ public record DeletionMethods(Pages pages) {
 
   /** Does the same for an account, and fails if none is pending. */
   public static void endWait(Call call, NamedUser user) {
-    call.requireFormat(EntryCodec.PENDING_DELETION_FORMAT);
     if (!call.caller().administers()) {
       throw CallError.notAdministrator(call.caller());
     }

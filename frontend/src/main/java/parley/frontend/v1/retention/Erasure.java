@@ -75,14 +75,14 @@ public final class Erasure {
   public static List<Command> nextRemovals(Steps steps, GroupRef group) {
     steps.sync();
     FrontendServices services = steps.services();
-    int format = steps.<Integer>step((job, then) -> then.accept(services.logFormat().getAsInt()));
+
     long upTo = steps.<Long>step((job, then) -> then.accept(services.timeline().appliedIndex()));
     while (upTo > 0) {
       HistoryReply found =
           steps.ask(Reader.HOST.withGroups(), Queries.newestPosts("", group, upTo, POSTS_PER_STEP));
       if (found.getPostsCount() > 0) {
         return LoggedPost.all(found).stream()
-            .<Command>map(it -> Command.RemovePost.of(it.post(), it.index(), false, format))
+            .<Command>map(it -> Command.RemovePost.of(it.post(), it.index(), false))
             .toList();
       }
       upTo = found.getGoOnAt();

@@ -12,7 +12,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.RetentionPolicy;
@@ -44,17 +43,14 @@ public record RetentionMethods() {
                   ParleyGrpc.getGetRetentionPreviewMethod(),
                   "GET /v1/retention/preview",
                   RetentionMethods::preview)
-              .allow(Audience.ADMINISTRATORS)
-              .since(EntryCodec.RETENTION_FORMAT),
+              .allow(Audience.ADMINISTRATORS),
           Rpc.of(ParleyGrpc.getSetRetentionMethod(), "PUT /v1/retention", RetentionMethods::set)
-              .allow(Audience.ADMINISTRATORS)
-              .since(EntryCodec.RETENTION_FORMAT),
+              .allow(Audience.ADMINISTRATORS),
           Rpc.of(
                   ParleyGrpc.getResumeRetentionMethod(),
                   "POST /v1/retention/resume",
                   RetentionMethods::resume)
-              .allow(Audience.ADMINISTRATORS)
-              .since(EntryCodec.RETENTION_FORMAT));
+              .allow(Audience.ADMINISTRATORS));
 
   /** A preview stops counting after this time. */
   private static final long PREVIEW_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -149,9 +145,7 @@ public record RetentionMethods() {
 
   static RetentionPolicy policy(Call call, GroupRef group) {
     call.sync();
-    return call.knows(EntryCodec.RETENTION_FORMAT)
-        ? call.ask(Queries.retention(RetentionRequest.newBuilder().setGroup(group.message())))
-        : RetentionPolicy.OFF;
+    return call.ask(Queries.retention(RetentionRequest.newBuilder().setGroup(group.message())));
   }
 
   private static Retention current(Call call, GroupRef group) {

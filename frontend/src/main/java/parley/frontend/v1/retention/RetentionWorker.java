@@ -56,7 +56,7 @@ public final class RetentionWorker implements PrimaryRole.Work {
 
   /** Starts a worker. Call it before the loop starts, or on the loop. */
   public static void start(HostSteps host, PrimaryRole role) {
-    role.run(EntryCodec.RETENTION_FORMAT, new RetentionWorker(host));
+    role.run(new RetentionWorker(host));
   }
 
   @Override

@@ -14,7 +14,6 @@ import parley.frontend.background.HostSteps;
 import parley.frontend.background.PrimaryRole;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.error.Bugs;
-import parley.log.EntryCodec;
 import parley.log.Poll;
 import parley.log.PostingKind;
 import parley.log.RecordKind;
@@ -56,7 +55,7 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   public static void start(HostSteps host, PrimaryRole role) {
     PostTimer timer = new PostTimer(host);
     host.services().timeline().onNotices(timer);
-    role.run(EntryCodec.PROTECTED_FORMAT, timer);
+    role.run(timer);
   }
 
   @Override

@@ -37,7 +37,6 @@ import parley.frontend.v1.writing.DraftRules;
 import parley.frontend.v1.writing.PostPipeline;
 import parley.frontend.v1.writing.PostingRights;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Poll;
@@ -69,8 +68,7 @@ public record ScheduleMethods(PersonalRulesCache personal) {
                   ParleyGrpc.getSchedulePostMethod(),
                   "POST /v1/scheduled",
                   ScheduleMethods::schedule)
-              .needs(TokenScope.WRITE_STATUSES)
-              .since(EntryCodec.PROTECTED_FORMAT),
+              .needs(TokenScope.WRITE_STATUSES),
           Rpc.of(
                   ParleyGrpc.getListScheduledPostsMethod(),
                   "GET /v1/users/{user}/scheduled",
@@ -82,22 +80,19 @@ public record ScheduleMethods(PersonalRulesCache personal) {
                   "PATCH /v1/users/{user}/scheduled/{id}",
                   ScheduleMethods::move)
               .seesGroups()
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.PROTECTED_FORMAT),
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getEditScheduledPostMethod(),
                   "PUT /v1/users/{user}/scheduled/{id}",
                   ScheduleMethods::edit)
               .seesGroups()
-              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES)
-              .since(EntryCodec.PROTECTED_FORMAT),
+              .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES),
           Rpc.of(
                   ParleyGrpc.getCancelScheduledPostMethod(),
                   "DELETE /v1/users/{user}/scheduled/{id}",
                   ScheduleMethods::cancel)
               .seesGroups()
-              .needs(TokenScope.WRITE_STATUSES)
-              .since(EntryCodec.PROTECTED_FORMAT));
+              .needs(TokenScope.WRITE_STATUSES));
 
   private static final RecordKind KIND = RecordKind.SCHEDULED_POST;
   private static final long LAST_MS = Timestamps.toMillis(Timestamps.MAX_VALUE);
@@ -155,14 +150,14 @@ public record ScheduleMethods(PersonalRulesCache personal) {
     return ScheduledPosts.to(to.group())
         .setAnnounce(to.isDeed())
         .setText(draft.text())
-        .setMore(PostPipeline.assemble(whole, defaults, 0, call.services().format()).more())
+        .setMore(PostPipeline.assemble(whole, defaults, 0).more())
         .setHost(call.unary().host())
         .setRequestedMs(draft.hasContentKey() ? call.services().time().nowMs() : 0)
         .build();
   }
 
   private static long create(Call call, PendingPost pending) {
-    call.requireFormat(pending.more().format());
+
     pending.checkSize(call, "text");
     checkPublishable(call, pending);
     call.requireRoom("scheduled posts");

@@ -19,7 +19,6 @@ import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ResentPosts;
 import parley.frontend.v1.steps.PlannedSeries;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.SeriesRecords;
@@ -44,11 +43,9 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
   record Scan(ClockTrust clock) implements TimedTask {
     @Override
     public Map<TimedTask, Long> run(HostSteps host) {
-      return host.knows(EntryCodec.SEASON_FORMAT)
-          ? host.ask(Queries.recordOwners(RecordKind.SERIES)).stream()
-              .collect(
-                  Collectors.toMap(author -> new SeriesTask(author, clock), author -> host.nowMs()))
-          : Map.of();
+      return host.ask(Queries.recordOwners(RecordKind.SERIES)).stream()
+          .collect(
+              Collectors.toMap(author -> new SeriesTask(author, clock), author -> host.nowMs()));
     }
   }
 

@@ -46,9 +46,7 @@ record SheetTask(long post, ClockTrust clock) implements TimedTask {
   @Override
   public Map<TimedTask, Long> run(HostSteps host) {
     Map<TimedTask, Long> next = new HashMap<>(send(host, Command.Step.TOLD_MAX));
-    if (host.knows(EntryCodec.ORGANIZER_FORMAT)) {
-      next.put(new Scan(SheetRequest.Part.VACANCIES, 0, clock), host.nowMs() + VACANCY_POLL_MS);
-    }
+    next.put(new Scan(SheetRequest.Part.VACANCIES, 0, clock), host.nowMs() + VACANCY_POLL_MS);
     return next;
   }
 

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import parley.common.host.KeyMode;
 import parley.frontend.call.CommandResult;
+import parley.frontend.call.CommandWriter;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -28,7 +29,6 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
 
@@ -149,12 +149,12 @@ public final class Call implements PendingCall, Steps {
     awaitDone(then -> ReadBarrier.whenReached(this, "page_token", cluster, index, then));
   }
 
-  /**
-   * Fails unless all hosts know a log format that only some requests need. Otherwise use {@link
-   * Rpc#since}.
-   */
+  /** Fails unless the log has a format whose rule differs, although the command is the same. */
   public void requireFormat(int format) {
-    awaitDone(then -> ReadBarrier.whenKnown(this, format, then));
+    sync();
+    if (!services.writer().hasFormat(format)) {
+      throw ApiError.of(CommandWriter.UPGRADE_PENDING);
+    }
   }
 
   /** Fails unless a mail server is configured. */
@@ -168,7 +168,6 @@ public final class Call implements PendingCall, Steps {
 
   /** Fails unless the community has calendar addresses. Call {@link #sync} first. */
   public void requireCalendars() {
-    requireFormat(EntryCodec.ORGANIZER_FORMAT);
     if (services.settings().calendarsOff()) {
       throw new ApiError(
           ErrorReason.CALENDARS_OFF,
@@ -188,7 +187,6 @@ public final class Call implements PendingCall, Steps {
   public void requireRule(int rule) {
     if (rule != 0) {
       sync();
-      requireFormat(EntryCodec.COMMUNITY_FORMAT);
       if (services.settings().rule(rule).isEmpty()) {
         throw new InvalidInput(
             "rule",
@@ -302,8 +300,8 @@ public final class Call implements PendingCall, Steps {
       if (services.thisHost().keyMode() == KeyMode.PUBLIC && PublicHosts.refuse(command)) {
         throw PublicHosts.REFUSAL;
       }
-      if (command.sinceFormat() > services.logFormat().getAsInt()) {
-        requireFormat(command.sinceFormat());
+      if (!services.writer().isKnown(command)) {
+        sync(); // The format may have risen a moment ago.
       }
     }
     List<CommandResult> results =
@@ -316,7 +314,7 @@ public final class Call implements PendingCall, Steps {
    * Fails if a write that is sent later, or by another sender, would be too large for the caller.
    */
   public void checkSize(Write write) {
-    services.writer().checkSize(write.by(caller()));
+    services.writer().check(write.by(caller()));
   }
 
   /** Returns the newest index that this frontend has applied. */
@@ -327,11 +325,6 @@ public final class Call implements PendingCall, Steps {
   /** Returns the cluster's identity, for page tokens. */
   public long cluster() {
     return services.timeline().cluster();
-  }
-
-  /** Returns whether all hosts know this log format. */
-  public boolean knows(int format) {
-    return services.knows(format);
   }
 
   public InputRules rules() {

@@ -12,7 +12,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import parley.frontend.replicas.Lookup;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Poll;
@@ -50,9 +49,7 @@ public record PlannedSeries(
 
   /** Reads the series of the caller's groups. */
   public static List<PlannedSeries> read(Call call, SheetRequest.Builder which) {
-    if (!call.knows(EntryCodec.SEASON_FORMAT)) {
-      return List.of();
-    }
+
     return call
         .ask(Lookup.sheets(which.setPart(SheetRequest.Part.SERIES).setLimit(READ_MAX)))
         .getSeriesList()

@@ -1,7 +1,6 @@
 package parley.frontend.v1.steps;
 
 import java.util.function.Consumer;
-import parley.frontend.call.FormatFeatures;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.delivery.AppliedTimeline;
@@ -14,30 +13,6 @@ import parley.proto.v1.ErrorReason;
  */
 public final class ReadBarrier {
   private ReadBarrier() {}
-
-  /**
-   * Continues if all hosts know this format of the log. A frontend that has just started must read
-   * the timeline first to know this.
-   */
-  public static void whenKnown(PendingCall call, int format, Runnable then) {
-    if (call.services().knows(format)) {
-      then.run();
-    } else {
-      whenCurrent(call, format, then);
-    }
-  }
-
-  /** Continues when this frontend is up to date, if all hosts know this format of the log. */
-  public static void whenCurrent(PendingCall call, int format, Runnable then) {
-    call.whenCurrent(
-        () -> {
-          if (call.services().knows(format)) {
-            then.run();
-          } else {
-            call.fail(FormatFeatures.notYet(format));
-          }
-        });
-  }
 
   /** Continues if the user exists. */
   public static void whenExisting(PendingCall call, NamedUser user, Runnable then) {

@@ -18,9 +18,8 @@ import parley.frontend.error.ApiError;
 import parley.log.TokenScope;
 
 /**
- * Declares a call: its method, HTTP route, handler, audience and log format. Unless it says
- * otherwise, a call is for members, and works with every format. A route looks like {@code GET
- * /v1/users/{name}}.
+ * Declares a call: its method, HTTP route, handler and audience. Unless it says otherwise, a call
+ * is for members. A route looks like {@code GET /v1/users/{name}}.
  *
  * <p>A call that writes counts as irreversible, unless it is declared {@link #fromAnywhere}. For a
  * user without a password, it then needs an operator's key or this host's own machine.
@@ -35,7 +34,7 @@ public final class Rpc<F> {
   private Optional<Function<Object, List<TokenScope>>> scopes = Optional.empty();
   private Optional<Predicate<Object>> fromAnywhere = Optional.empty();
   private boolean alwaysSeesGroups;
-  private int format;
+
   private boolean isForMonitoring;
 
   /** Returns the reply, or throws an {@link ApiError}. */
@@ -56,15 +55,9 @@ public final class Rpc<F> {
   /** The parts that serve all calls. */
   public record Server(ServiceBuilder builder, UserNames names, Handlers handlers) {
     private <Q extends Message, R> void add(
-        MethodDescriptor<Q, R> method, int format, BiConsumer<UnaryCall<Q, R>, Q> handler) {
+        MethodDescriptor<Q, R> method, BiConsumer<UnaryCall<Q, R>, Q> handler) {
       builder.unary(
-          method,
-          (call, sent) ->
-              names.find(
-                  call,
-                  sent,
-                  request ->
-                      ReadBarrier.whenKnown(call, format, () -> handler.accept(call, request))));
+          method, (call, sent) -> names.find(call, sent, request -> handler.accept(call, request)));
     }
   }
 
@@ -90,7 +83,6 @@ public final class Rpc<F> {
         (server, feature, declared) ->
             server.add(
                 method,
-                declared.format,
                 (unary, request) ->
                     server.handlers.run(
                         unary,
@@ -114,12 +106,11 @@ public final class Rpc<F> {
         route,
         (server, feature, declared) -> {
           declared.checkNeedsNoProof();
-          server.add(
-              method, declared.format, (call, request) -> handler.answer(feature, call, request));
+          server.add(method, (call, request) -> handler.answer(feature, call, request));
         });
   }
 
-  /** Declares a stream. Its handler runs on the loop, and checks log formats itself. */
+  /** Declares a stream. Its handler runs on the loop. */
   public static <Q extends Message, S> Rpc<Opener<Q, S>> stream(
       MethodDescriptor<Q, ? extends Message> method,
       String route,
@@ -180,12 +171,6 @@ public final class Rpc<F> {
   /** Returns whether the call is declared with {@link #seesGroups}. */
   public boolean alwaysSeesGroups() {
     return alwaysSeesGroups;
-  }
-
-  /** Refuses a unary call until all hosts know this log format. */
-  public Rpc<F> since(int logFormat) {
-    format = logFormat;
-    return this;
   }
 
   /** Sets all scopes that a token needs. Every call declares them. */

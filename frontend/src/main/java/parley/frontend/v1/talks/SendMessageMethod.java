@@ -21,7 +21,6 @@ import parley.frontend.v1.writing.DraftRules;
 import parley.frontend.v1.writing.PostPipeline;
 import parley.log.Command;
 import parley.log.CommunitySettings;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
@@ -48,8 +47,7 @@ public record SendMessageMethod(TalkReader talks) {
                   ParleyGrpc.getSendMessageMethod(),
                   "POST /v1/users/{author}/messages",
                   SendMessageMethod::send)
-              .needs(TokenScope.WRITE_STATUSES)
-              .since(EntryCodec.TALK_FORMAT));
+              .needs(TokenScope.WRITE_STATUSES));
 
   private static final ApiError UNHEARD =
       new ApiError(

@@ -29,7 +29,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.log.RecordKind;
@@ -62,8 +61,7 @@ public record TalkMethods(TalkReader talks, Pages pages) {
                   ParleyGrpc.getHideTalkMethod(),
                   "POST /v1/users/{user}/talks/{talk}/hide",
                   TalkMethods::hide)
-              .needs(TokenScope.WRITE_CONVERSATIONS)
-              .since(EntryCodec.PROTECTED_FORMAT),
+              .needs(TokenScope.WRITE_CONVERSATIONS),
           Rpc.of(
                   ParleyGrpc.getLeaveTalkMethod(),
                   "DELETE /v1/users/{user}/talks/{talk}",

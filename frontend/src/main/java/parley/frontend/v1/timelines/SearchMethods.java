@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import parley.frontend.call.FormatFeatures;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -22,7 +21,6 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.PostingKind;
 import parley.log.SearchQuery;
 import parley.log.TokenScope;
@@ -152,10 +150,6 @@ public record SearchMethods(FrontendServices services, Pages pages) {
         request.getPageToken(),
         request.getRange(),
         (stretch, viewer) -> {
-          if (!services.hasConversations()) {
-            call.fail(FormatFeatures.notYet(EntryCodec.CONVERSATION_FORMAT));
-            return;
-          }
           String me = viewer.mayActAs() ? viewer.name() : call.reader().caller();
           Reader reader = wish.from(me).isEmpty() ? viewer.reader(call) : call.reader();
           PostDetails details = pages.details(call, viewer).withUsers(request.getWithUsers());

@@ -86,7 +86,7 @@ public record TagMethods() {
     return tags.addAllTags(old).build();
   }
 
-  /** Writes only if the tag is followed, so it also works before all hosts know records. */
+  /** Writes only if the tag is followed. */
   private Tag unfollow(Call call, TagRequest request) {
     String name = name(request);
     OwnRecords<StoredTags> records = open(call, request.getUser());

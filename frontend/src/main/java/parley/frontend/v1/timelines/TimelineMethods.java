@@ -23,7 +23,6 @@ import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkReader;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.TokenScope;
@@ -77,8 +76,7 @@ public record TimelineMethods(FrontendServices services, Pages pages, TalkReader
         NamedUser.checked(services.rules(), "author", request.getAuthor(), request.getAuthorId());
     int size = PageSize.of(request.getPageSize());
     if (request.getOnlyMedia()) {
-      ReadBarrier.whenKnown(
-          call, EntryCodec.CLIP_FORMAT, () -> listMedia(call, request, author, size));
+      listMedia(call, request, author, size);
       return;
     }
     HistoryRequest.Builder which =
@@ -262,7 +260,7 @@ public record TimelineMethods(FrontendServices services, Pages pages, TalkReader
       marks.setTalk(talks.findId(call, talks.currentReader(call, user), request.getTalk()));
     }
     if (request.getAnnouncement() != 0) {
-      // A frontend that has just started learns the log's format with the newest index.
+
       call.sync();
       marks.setAnnouncement(
           request.getAnnouncementVersion() != 0
@@ -291,20 +289,16 @@ public record TimelineMethods(FrontendServices services, Pages pages, TalkReader
     InputRules.checkIndexIfAny("index", request.getIndex());
   }
 
-  /** Leaves out what not all hosts know yet. An announcement stays unread until they do. */
-  private Command.MarkRead read(String user, MarkReadRequest request) {
-    if (!services.hasConversations()) {
-      return new Command.MarkRead(user, request.getIndex());
-    }
-    boolean hasTalks = services.knows(EntryCodec.TALK_FORMAT);
+  private static Command.MarkRead read(String user, MarkReadRequest request) {
+
     return new Command.MarkRead(
         user,
         request.getIndex(),
         request.getNotificationsIndex(),
         request.getClearedIndex(),
-        hasTalks ? request.getTalk() : 0,
-        hasTalks ? request.getTalkIndex() : 0,
-        services.knows(EntryCodec.SAFEGUARD_FORMAT) ? request.getAnnouncement() : 0);
+        request.getTalk(),
+        request.getTalkIndex(),
+        request.getAnnouncement());
   }
 
   /** Each mark needs the scope of its route in Mastodon's API. */

@@ -2,14 +2,12 @@ package parley.frontend.v1.writing;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.ResentPosts;
-import parley.frontend.v1.steps.RequestIds;
 import parley.log.Command;
 import parley.proto.store.LookupReply.LastWrite;
 
@@ -57,9 +55,7 @@ public final class ContentKeys {
   public static Query<Earlier> earlier(
       UnaryCall<?, ?> call, Draft draft, Function<List<Long>, Query<Lookup.Found>> commands) {
     return ResentPosts.lastWrite(draft.author(), draft.key().writer())
-        .flatMap(
-            last ->
-                last.map(it -> read(call, draft, it, commands)).orElseGet(() -> unknown(draft)));
+        .flatMap(last -> read(call, draft, last, commands));
   }
 
   private static Query<Earlier> read(
@@ -76,12 +72,5 @@ public final class ContentKeys {
               boolean isRepeat = first != null && repeats(call, first.timeMs());
               return new Earlier(isRepeat ? Optional.of(found) : Optional.empty(), next);
             });
-  }
-
-  /** During an upgrade, a replica may not tell. A duplicate is then better than a lost post. */
-  private static Query<Earlier> unknown(Draft draft) {
-    Command.PostKey unused =
-        new Command.PostKey(RequestIds.writer(UUID.randomUUID().toString()), 1);
-    return Query.answered(new Earlier(Optional.empty(), draft.with(unused)));
   }
 }

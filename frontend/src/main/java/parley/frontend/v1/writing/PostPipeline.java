@@ -35,7 +35,6 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.Handlers;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
@@ -152,7 +151,6 @@ public record PostPipeline(
     if (seconds <= Poll.DURATION_MAX.toSeconds()) {
       return;
     }
-    call.requireFormat(EntryCodec.SHEET_FORMAT);
     // The log refuses an outsider, who must not learn the group's rule.
     boolean mayPost =
         PostingRights.predict(call, draft.author(), to, draft.more().isReply()) == Outcome.DONE;
@@ -190,9 +188,9 @@ public record PostPipeline(
 
   /**
    * Creates the post, with its author's defaults for the fields that she has not set. Its poll
-   * starts at this cluster time, and a sheet gets the rules of this log format.
+   * starts at this cluster time.
    */
-  public static Command.Post assemble(Draft draft, Preferences defaults, long nowMs, int format) {
+  public static Command.Post assemble(Draft draft, Preferences defaults, long nowMs) {
     More more = draft.more();
     if (defaults.getSerializedSize() > 0) {
       more = more.withPlainFieldsOf(defaults).withPlainFieldsOf(draft.request());
@@ -208,9 +206,7 @@ public record PostPipeline(
             .map(
                 it ->
                     PollMapping.start(it, nowMs)
-                        .with(
-                            sheet ->
-                                SheetMapping.addRules(sheet, it.getSheet(), isInGroup, format)));
+                        .with(sheet -> SheetMapping.addRules(sheet, it.getSheet(), isInGroup)));
     return draft.barePost().with(poll.map(more::withPoll).orElse(more));
   }
 
@@ -278,7 +274,7 @@ public record PostPipeline(
       return markedAmendment(call, found, wanted);
     }
     More more = wanted.withMentions(List.of());
-    if (found.more().isAnnouncement() && call.knows(EntryCodec.MODERATION_FORMAT)) {
+    if (found.more().isAnnouncement()) {
       // A former administrator or manager may still edit, but no longer notifies everybody.
       Destination everybody = new Destination(found.group(), true);
       more =
@@ -315,10 +311,7 @@ public record PostPipeline(
       step =
           new SheetWork(author, found.index(), action, ((PostChange.Reminder) change).replaces());
     }
-    Write write =
-        Write.of(step.causedBy(user).in(call.services().format()))
-            .in(found.group())
-            .sizedBy("index");
+    Write write = Write.of(step.causedBy(user)).in(found.group()).sizedBy("index");
     return user.equals(author) ? write : write.byFrontend();
   }
 
@@ -342,16 +335,13 @@ public record PostPipeline(
     }
 
     private void submit(PersonalRules rules) {
-      Command.Post post =
-          assemble(
-              draft, rules.defaults(), call.services().time().nowMs(), call.services().format());
+      Command.Post post = assemble(draft, rules.defaults(), call.services().time().nowMs());
       Write write = write(post).to(to).ifDefaultsAt(rules.defaultsIndex());
       Runnable send = () -> call.submit(write, this::answer);
       if (to.isDeed() && to.group().isNone()) {
-        ReadBarrier.whenCurrent(
-            call, Math.max(EntryCodec.TALK_FORMAT, More.decode(post.more()).format()), send);
+        call.whenCurrent(send);
       } else {
-        ReadBarrier.whenKnown(call, More.decode(post.more()).format(), send);
+        send.run();
       }
     }
 

@@ -11,7 +11,6 @@ import static parley.frontend.fake.Simulation.runUntil;
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import com.google.common.util.concurrent.Futures;
 import io.grpc.Status.Code;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,7 +27,6 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.TestClient;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.proto.v1.ListTokensResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -205,7 +203,7 @@ class AccountsTest {
 
   @Test
   void fullWidthAndPlainLettersAreTheSamePassword() {
-    store.setFormat(EntryCodec.TALK_FORMAT + 1);
+
     ParleyClient upgraded = cluster.parleyClient(2);
     upgraded.call(ParleyGrpc.getCreateUserMethod(), "name: 'uma' password: 'ｓａｋｕｒａ　2024ｶﾞ'");
     signIn("uma", "sakura 2024ガ");
@@ -233,17 +231,13 @@ class AccountsTest {
   }
 
   @Test
-  void duringAnUpgradeOlderHostsCanVerifyANewPassword() {
-    try (FakeCluster mixed = new FakeCluster()) {
-      mixed.store().setFormat(EntryCodec.TALK_FORMAT);
-      mixed
-          .parleyClient(1)
-          .call(ParleyGrpc.getCreateUserMethod(), "name: 'uma' password: 'ｓａｋｕｒａ2024'");
-      Command.CreateUser created =
-          (Command.CreateUser) mixed.store().command(mixed.store().index());
-      byte[] hash = created.password().getBytes(StandardCharsets.US_ASCII);
-      assertThat(BCrypt.verifyer().verify("ｓａｋｕｒａ2024".toCharArray(), hash).verified).isTrue();
-    }
+  void aStoredHashOfAnUnfoldedPasswordStillWorks() {
+    String typed = "ｓａｋｕｒａ2024";
+    store.createUsers("uma");
+    store.commit(
+        new Command.SetPassword("uma", BCrypt.withDefaults().hashToString(4, typed.toCharArray())));
+    signIn("uma", typed);
+    assertRefused(Code.UNAUTHENTICATED, "", () -> signIn("uma", "sakura2025"));
   }
 
   @Test

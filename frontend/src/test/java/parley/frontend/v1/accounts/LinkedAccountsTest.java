@@ -21,7 +21,6 @@ import parley.frontend.fake.Photos;
 import parley.frontend.fake.TestClient;
 import parley.log.Command;
 import parley.log.CommunitySettings;
-import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
@@ -158,25 +157,17 @@ class LinkedAccountsTest {
     signIn("another password");
   }
 
-  @Test
-  void duringAnUpgradeAnOperatorWritesNoNewField() {
-    store.setFormat(EntryCodec.POLL_FORMAT);
-    cluster.operator(2).call(ParleyGrpc.getSetPasswordMethod(), NEW_PASSWORD);
-    assertThat(((Command.SetPassword) store.command(store.index())).byOperator()).isFalse();
-  }
-
   private static String provider(ParleyClient client) {
     return client.call(ParleyGrpc.getGetCommunityMethod(), "").getSignOnProvider();
   }
 
   @Test
-  void strangersLearnTheProviderOnceAllHostsKnowTheFormat() {
+  void strangersLearnTheProvider() {
     assertThat(provider(anybody)).isEmpty();
     try (FakeCluster configured = new FakeProvider().cluster()) {
-      configured.store().setFormat(EntryCodec.POLL_FORMAT);
+
       configured.store().setCommunity(true, CommunitySettings.Joiners.INVITED);
-      assertThat(provider(configured.parleyClient(1))).isEmpty();
-      configured.store().setFormat(EntryCodec.SIGN_ON_FORMAT);
+
       assertThat(provider(configured.parleyClient(2))).isEqualTo("id.example");
     }
   }

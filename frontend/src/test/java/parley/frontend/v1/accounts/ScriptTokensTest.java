@@ -34,7 +34,6 @@ import parley.frontend.fake.ParleyClient;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Standing;
@@ -149,15 +148,6 @@ class ScriptTokensTest {
     }
     pass(Duration.ofMinutes(11));
     assertRefused(Code.PERMISSION_DENIED, "sign in again", () -> create("READ"));
-  }
-
-  @Test
-  void creationWaitsUntilAllHostsKnowScopes() {
-    try (FakeCluster older = new FakeCluster()) {
-      older.store().setFormat(EntryCodec.SCOPE_FORMAT - 1);
-      ann = older.parleyClient(1, "Bearer " + older.store().signUp("ann"));
-      assertRefused(Code.FAILED_PRECONDITION, "whole account", () -> create("READ"));
-    }
   }
 
   @Test

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.ListTokensResponse;
 
@@ -141,21 +140,6 @@ class SignInLifetimeTest {
     store.setStanding("ann", Standing.ADMINISTRATOR);
 
     assertThat(watch.end().getCode()).isEqualTo(Code.UNAUTHENTICATED);
-  }
-
-  @Test
-  void nothingIsRenewedUntilAllHostsCan() {
-    store.setFormat(EntryCodec.PRECONDITION_FORMAT - 1);
-    signIn();
-    long before = store.index();
-    goToDay(80);
-    use(first);
-    assertThat(store.index()).isEqualTo(before);
-
-    store.setFormat(EntryCodec.PRECONDITION_FORMAT);
-    settle();
-    use(first);
-    assertThat(store.index()).isEqualTo(before + 1);
   }
 
   @Test

@@ -47,7 +47,6 @@ import parley.frontend.fake.Simulation;
 import parley.frontend.v1.pages.PostMapping;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.AddInvitationsResponse;
 import parley.proto.v1.Community;
@@ -583,17 +582,5 @@ class JoiningTest {
     gus.call(getCreateUserMethod(), "name: 'gus' invitation: '%s'".formatted(code));
     assertThat(gus.post("gus", "Hello", "id").getIndex()).isPositive();
     assertThat(lookAt(code).hasInvitation()).as("both places are used").isFalse();
-  }
-
-  @Test
-  void aReasonToJoinIsRefusedRatherThanPublishedUntilAllHostsCanKeepItPrivate() {
-    members.close(Joiners.APPROVED);
-    store.setFormat(EntryCodec.TALK_FORMAT);
-    ParleyClient late = cluster.parleyClient(3);
-    assertRefused(
-        Code.FAILED_PRECONDITION,
-        "without a reason",
-        () -> late.call(getCreateUserMethod(), signUp("finn", "") + " join_reason: '555 0100'"));
-    assertThat(late.call(getCreateUserMethod(), signUp("finn", "")).hasStanding()).isTrue();
   }
 }

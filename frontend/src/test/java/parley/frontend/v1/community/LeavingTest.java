@@ -19,7 +19,6 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.log.CommunitySettings.Joiners;
-import parley.log.EntryCodec;
 
 /** Administrators find the people who leave, and end their membership. */
 class LeavingTest {
@@ -109,21 +108,6 @@ class LeavingTest {
           Code.INVALID_ARGUMENT,
           "membership_ended needs",
           () -> office.call(getSetStandingMethod(), request));
-    }
-  }
-
-  @Test
-  void olderHostsGetNeitherTheCommandNorTheFilter() {
-    try (FakeCluster older = new FakeCluster()) {
-      older.store().setFormat(EntryCodec.STRICT_FORMAT);
-      older.store().signUp("bea");
-      ParleyClient operator = older.operator(1);
-      assertThat(
-              List.of(
-                  ParleyClient.failure(() -> operator.call(getSetStandingMethod(), END)),
-                  ParleyClient.failure(
-                      () -> operator.call(getListUsersMethod(), "no_other_group: true"))))
-          .allMatch(status -> status.getCode() == Code.FAILED_PRECONDITION);
     }
   }
 }

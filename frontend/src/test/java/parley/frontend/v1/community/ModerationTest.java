@@ -38,7 +38,6 @@ import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.Deed.Action;
 import parley.proto.v1.ListDeedsResponse;
@@ -200,37 +199,6 @@ class ModerationTest {
     ann.call(getDeleteUserMethod(), "name: 'cy'");
     closeReport(report, Report.Result.NO_ACTION);
     assertThat(newestDeed(ann).getText()).endsWith("about bob and took no action");
-  }
-
-  @Test
-  void beforeFormat13RulesWorkAndAReportClosesWithoutAResult() {
-    try (FakeCluster old = new FakeCluster()) {
-      old.store().setFormat(EntryCodec.MODERATION_FORMAT - 1);
-      Members people = new Members(old);
-      ParleyClient administrator = people.administrator("ann", 1);
-      ParleyClient reporter = people.member("cy", 1);
-      old.store().signUp("bob");
-      people.close(Joiners.INVITED);
-      String request = "user: 'cy' about: 'bob' rules: 2";
-      long first = reporter.call(getAddReportMethod(), request).getIndex();
-      long second = reporter.call(getAddReportMethod(), request).getIndex();
-      assertThat(administrator.call(getListReportsMethod(), "").getReports(0).getRulesList())
-          .containsExactly(2);
-
-      assertThat(
-              administrator
-                  .call(getCloseReportMethod(), "result: NO_ACTION index: " + first)
-                  .getResult())
-          .isEqualTo(Report.Result.RESULT_UNSPECIFIED);
-      assertThat(old.store().command(old.store().index()))
-          .isEqualTo(new Command.CloseReport(first));
-      assertThat(newestDeed(administrator).getText()).isEqualTo("closed report " + first);
-
-      old.store().setFormat(EntryCodec.MODERATION_FORMAT);
-      assertThat(results(reporter, "cy").getNotificationsList()).isEmpty();
-      administrator.call(getCloseReportMethod(), "result: NO_ACTION index: " + second);
-      assertThat(results(reporter, "cy").getUnread()).isEqualTo(1);
-    }
   }
 
   @Test

@@ -27,7 +27,6 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.Deed;
@@ -120,15 +119,11 @@ class RestoreTest {
   }
 
   @Test
-  void theEntryWaitsForTheFormatAndNeedsNoReceiptAtThePrimary() {
-    store.setFormat(EntryCodec.RESTORE_FORMAT - 1);
+  void theEntryNeedsNoReceiptAtThePrimary() {
     store.leaveReceipt(7, MOMENT_MS, 3);
     startHosts();
     assertThat(status().getRestore().getRestoredTime().getSeconds()).isEqualTo(MOMENT_MS / 1_000);
-    assertThat(deeds(Deed.Action.RESTORE)).isEmpty();
-    assertRefused(Code.FAILED_PRECONDITION, "not all hosts", () -> signOut(client("admin")));
 
-    store.setFormat(EntryCodec.RESTORE_FORMAT);
     advance(Duration.ofSeconds(3));
 
     assertThat(deeds(Deed.Action.RESTORE))

@@ -33,7 +33,6 @@ import parley.frontend.fake.FakePushService;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.frontend.fake.Simulation;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.ListAnnouncementsResponse;
 import parley.proto.v1.Notification;
@@ -243,18 +242,6 @@ class AnnouncementsTest {
     assertThat(phone.attempts()).isEmpty();
     dismiss(bea, post);
     assertThat(list(bea, "").getDismissedList()).containsExactly(post);
-  }
-
-  @Test
-  void editIsSilentUntilAllHostsKnowCorrections() {
-    store.setFormat(EntryCodec.MODERATION_FORMAT - 1);
-    // The running frontend has already learned the newer format.
-    ann = ann.at(2);
-    long post = announce(Audience.COMMUNITY, "Tuesday");
-    ann.edit(post, "Wednesday");
-
-    assertThat(list(bea, "").getVersionsList()).containsExactly(post);
-    assertThat(list(bea, "").getPosts(0).getAnnouncement()).isTrue();
   }
 
   @Test

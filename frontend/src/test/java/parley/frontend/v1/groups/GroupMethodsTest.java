@@ -36,7 +36,6 @@ import parley.frontend.v1.retention.Erasure;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
@@ -96,18 +95,6 @@ class GroupMethodsTest {
         .isEmpty();
     tina.call(getBlockUserMethod(), "user: ME blocked: 'mia'");
     assertThat(mia.call(getGetGroupMethod(), "group: 'class5b'").getManagersList()).isEmpty();
-  }
-
-  @Test
-  void nothingIsCreatedUntilAllHostsKnowGroups() {
-    try (FakeCluster older = new FakeCluster()) {
-      older.store().setFormat(EntryCodec.GROUP_FORMAT - 1);
-      Person eve = Person.signUp(older, "eve", 1);
-      assertRefused(ErrorReason.UPGRADE_PENDING, () -> eve.inClass(getCreateGroupMethod(), ""));
-      assertRefused(ErrorReason.UPGRADE_PENDING, () -> eve.post("early"));
-      assertThat(eve.call(getListGroupsMethod(), "mine: true").getGroupsList()).isEmpty();
-      eve.client().post("eve", "@class5b", "1");
-    }
   }
 
   @Test

@@ -13,11 +13,9 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.proto.v1.ListPostsResponse;
-import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.User;
 
@@ -167,28 +165,6 @@ class MediaListsTest {
     ann.remove(bea);
     for (Classmate outsider : List.of(bea, cy)) {
       assertThatThrownBy(() -> ofClass(outsider, "")).hasMessageContaining("member");
-    }
-  }
-
-  @Test
-  void untilAllHostsHaveTheListsOnlyAppsGetMedia() throws Exception {
-    try (FakeCluster older = new FakeCluster()) {
-      older.store().setFormat(EntryCodec.CLIP_FORMAT - 1);
-      Classmate author = Classmate.signUp(older, "ann");
-      older.store().createGroup(Classmate.CLASS, "ann");
-      long upload = older.store().addPicture("ann", "");
-      author
-          .client()
-          .call(
-              ParleyGrpc.getCreatePostMethod(),
-              "author: 'ann' text: 'sunset' request_id: '1' pictures { id: %d }".formatted(upload));
-      older.store().post("ann", "unadorned");
-
-      assertThatThrownBy(() -> ofAnn(author, "")).hasMessageContaining("not all hosts");
-      assertThatThrownBy(() -> ofClass(author, "")).hasMessageContaining("not all hosts");
-      assertThat(older.browser(1).get("/api/v1/accounts/1/statuses?only_media=true").body())
-          .contains("sunset")
-          .doesNotContain("unadorned");
     }
   }
 }

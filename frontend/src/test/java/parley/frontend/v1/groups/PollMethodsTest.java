@@ -28,7 +28,6 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.proto.v1.ErrorReason;
@@ -377,17 +376,6 @@ class PollMethodsTest {
         .map(Poll.Option::getText)
         .containsExactly("Mon", "Tue", "Wed");
     assertThat(results(copy)).isEqualTo("[0, 0, 0] by 0, own []");
-  }
-
-  @Test
-  void pollsWaitForTheUpgrade() {
-    try (FakeCluster older = new FakeCluster()) {
-      older.store().setFormat(EntryCodec.POLL_FORMAT - 1);
-      ann = Person.signUp(older, "ann", 1);
-
-      assertRefused(ErrorReason.UPGRADE_PENDING, () -> ask(""));
-      assertRefused(ErrorReason.UPGRADE_PENDING, () -> vote(ann, 1, 0));
-    }
   }
 
   @Test

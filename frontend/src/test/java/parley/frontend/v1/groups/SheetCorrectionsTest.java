@@ -28,6 +28,7 @@ import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetText;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.SheetCommands.Step;
 import parley.proto.store.SheetAction.KindCase;
 import parley.proto.v1.ErrorReason;
@@ -407,15 +408,15 @@ class SheetCorrectionsTest {
 
   @Test
   void anOlderSheetGetsTheNewRulesWithTheNewFormat() {
+    ask("Match", "AUTHOR", 5);
     try (FakeCluster older = new FakeCluster()) {
       older.store().setFormat(EntryCodec.SHEET_FORMAT);
       older.store().setTime(START_S * 1_000);
       bob = Person.signUp(older, "bob", 1);
-      older.store().createGroup("class5b", "bob");
-      ask("Match", "AUTHOR", 5);
-      assertRefused(ErrorReason.UPGRADE_PENDING, () -> update(bob, "cancel: true"));
+      GroupRef group = older.store().createGroup("class5b", "bob");
+      post = older.store().commitOlderSheet(group, store.command(post));
 
-      older.store().setFormat(EntryCodec.ORGANIZER_FORMAT);
+      older.store().setFormat(EntryCodec.FLOOR_FORMAT);
       bob.post("The store raises its format with the next write");
       older.store().setTime((START_S + 120) * 1_000);
       Simulation.advance(Duration.ofSeconds(3));

@@ -27,7 +27,6 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.SheetCommands.SheetStep;
@@ -319,20 +318,6 @@ class SheetsTest {
             "names: AUTHOR event { start_time { seconds: 999999999999 } }",
             "names: AUTHOR event { location: '%s' }".formatted("x".repeat(201)))) {
       assertRefused(ErrorReason.INVALID_POLL, () -> ann.post("Invalid", SHEET.formatted(sheet)));
-    }
-  }
-
-  @Test
-  void sheetsWaitForTheUpgrade() {
-    try (FakeCluster older = new FakeCluster()) {
-      older.store().setFormat(EntryCodec.SHEET_FORMAT - 1);
-      Person author = Person.signUp(older, "ann", 1);
-      assertRefused(
-          ErrorReason.UPGRADE_PENDING,
-          () ->
-              author.call(
-                  ParleyGrpc.getCreatePostMethod(),
-                  "author: ME request_id: '1' " + SHEET.formatted(SHARED)));
     }
   }
 

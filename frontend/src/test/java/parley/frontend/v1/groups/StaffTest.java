@@ -15,7 +15,6 @@ import static parley.proto.v1.ParleyGrpc.getListAnnouncementsMethod;
 import static parley.proto.v1.ParleyGrpc.getListDeedsMethod;
 import static parley.proto.v1.ParleyGrpc.getListGroupPostsMethod;
 import static parley.proto.v1.ParleyGrpc.getListInvitationLinksMethod;
-import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getListPostsMethod;
 import static parley.proto.v1.ParleyGrpc.getListPublicTimelineMethod;
 import static parley.proto.v1.ParleyGrpc.getListUsersMethod;
@@ -38,7 +37,6 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Simulation;
 import parley.frontend.fake.TestWebSocket;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.Deed;
 import parley.proto.v1.ErrorReason;
@@ -319,20 +317,5 @@ class StaffTest {
     assertThat(newest.getChangedRulesList()).containsExactly(2, 3, 4);
     assertThat(newest.getChanges().getAllFields()).hasSize(1);
     assertThat(newest.getChanges().getRules().getTextsList()).containsExactly("", "C", "d");
-  }
-
-  @Test
-  void nothingOfStaffEntersTheLogBeforeAllHostsKnowIt() {
-    store.setFormat(EntryCodec.STAFF_FORMAT - 1);
-    openSchool();
-
-    assertRefused(
-        ErrorReason.UPGRADE_PENDING,
-        () -> office.call(getSetStaffMethod(), "name: 'weber' staff: true"));
-    assertRefused(
-        ErrorReason.UPGRADE_PENDING,
-        () -> office.call(getUpdateCommunityMethod(), "only_staff_create_groups: true"));
-    assertThat(office.call(getGetCommunityMethod(), "").hasOnlyStaffStartPosts()).isFalse();
-    assertThat(ben.call(getListNotificationsMethod(), "user: ME").getNotificationsList()).isEmpty();
   }
 }

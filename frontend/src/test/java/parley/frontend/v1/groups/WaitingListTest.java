@@ -17,7 +17,7 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
-import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.RecordKind;
 import parley.proto.v1.AnswerName;
 import parley.proto.v1.ErrorReason;
@@ -37,6 +37,7 @@ class WaitingListTest {
   private Person bob;
   private Person cy;
   private Person dee;
+  private GroupRef group;
   private long post;
 
   private void createGroup() {
@@ -45,7 +46,7 @@ class WaitingListTest {
     bob = Person.signUp(cluster, "bob", 2);
     cy = Person.signUp(cluster, "cy", 3);
     dee = Person.signUp(cluster, "dee", 3);
-    store.createGroup("class5b", "ann", "bob", "cy", "dee");
+    group = store.createGroup("class5b", "ann", "bob", "cy", "dee");
   }
 
   /** Answers end after 72 hours. */
@@ -270,11 +271,11 @@ class WaitingListTest {
 
   @Test
   void aSheetOfAnEarlierFormatKeepsItsRules() {
-    store.setFormat(EntryCodec.HEALTH_FORMAT);
-    ask("");
-    assertRefused(ErrorReason.UPGRADE_PENDING, () -> ask("several_people: true"));
+    ask("no_reminder: true");
+    post = store.commitOlderSheet(group, store.command(post));
+    settle();
     List.of(ann, bob).forEach(this::drive);
-    store.setFormat(EntryCodec.SEASON_FORMAT);
+
     reach(60);
 
     assertRefused(ErrorReason.OPTION_FULL, () -> drive(cy));

@@ -20,7 +20,6 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.Deed;
 import parley.proto.v1.ListNotificationsResponse;
@@ -128,14 +127,5 @@ class AnnouncementsMethodTest {
         "only administrators",
         () -> announce(cluster.parleyClient(1), "bob", "x"));
     assertThat(store.index()).isEqualTo(index);
-  }
-
-  @Test
-  void nothingIsAnnouncedUntilAllHostsKnowAnnouncements() {
-    store.setFormat(EntryCodec.TALK_FORMAT - 1);
-    assertRefused(
-        Code.FAILED_PRECONDITION, "but not edit, announce", () -> announce(ann(), "ann", "x"));
-    assertThat(listed(1)).isEmpty();
-    assertThat(store.posts("ann")).isEmpty();
   }
 }

@@ -16,7 +16,6 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.v1.Filter;
@@ -159,21 +158,6 @@ class PersonalRecordsTest {
     assertThat(bob.call(ParleyGrpc.getListPostsMethod(), "author: 'bob'").getPostsList())
         .map(post -> post.getUnlisted() + " " + post.getLanguage())
         .containsExactly("false de", "true de");
-  }
-
-  @Test
-  void duringAnUpgradeReadsAreEmptyAndWritesAreRefused() {
-    try (FakeCluster older = new FakeCluster()) {
-      older.store().setFormat(EntryCodec.RECORD_FORMAT - 1);
-      ParleyClient client = older.parleyClient(1, "Bearer " + older.store().signUp("bob"));
-      assertThat(client.call(ParleyGrpc.getListFiltersMethod(), "user: 'bob'").getFiltersList())
-          .isEmpty();
-      assertRefused(
-          Code.FAILED_PRECONDITION,
-          "filters",
-          () -> client.call(ParleyGrpc.getCreateFilterMethod(), CREATE.formatted(1)));
-      assertThat(older.store().calls("Records")).isZero();
-    }
   }
 
   @Test

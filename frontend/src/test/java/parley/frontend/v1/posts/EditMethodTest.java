@@ -35,7 +35,6 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.v1.pages.PostMapping;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Standing;
 import parley.proto.v1.Notification;
@@ -316,15 +315,6 @@ class EditMethodTest {
     assertThat(cluster.operator(1).call(getListReportsMethod(), "").getReports(0).getPostsList())
         .containsExactly(reported)
         .allMatch(Post::hasEditTime);
-  }
-
-  @Test
-  void nothingIsEditedUntilAllHostsKnowEdits() {
-    store.setFormat(EntryCodec.TALK_FORMAT - 1);
-    long post = store.post("ann", "Tee");
-    assertRefused(
-        Code.FAILED_PRECONDITION, "you can post, but not edit", () -> edit(ann(1), post, ""));
-    assertThat(store.index()).isEqualTo(post);
   }
 
   @Test

@@ -1,16 +1,13 @@
 package parley.frontend.v1.posts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.frontend.fake.Simulation.runUntil;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getDetachQuoteMethod;
 import static parley.proto.v1.ParleyGrpc.getGetPostMethod;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getListPostsMethod;
-import static parley.proto.v1.ParleyGrpc.getListQuotesMethod;
 
-import io.grpc.Status;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +18,6 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.TestClient;
 import parley.frontend.v1.pages.PageSize;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Post;
@@ -116,17 +112,5 @@ class QuoteMethodsTest {
         .hasSize(200)
         .filteredOn(Post::hasQuote)
         .hasSizeBetween(100, PageSize.BYTES_MAX / length + 1);
-  }
-
-  @Test
-  void quotesWaitUntilAllHostsKnowThem() {
-    store.setFormat(EntryCodec.QUOTE_FORMAT - 1);
-
-    assertRefused(Status.Code.FAILED_PRECONDITION, "not quote", () -> quote("No"));
-    assertRefused(
-        Status.Code.FAILED_PRECONDITION,
-        "not quote",
-        () -> client().call(getListQuotesMethod(), "index: " + original));
-    assertThat(store.posts("bob")).isEmpty();
   }
 }

@@ -30,7 +30,6 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.push.ClusterPushKey;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.proto.v1.Community;
 import parley.proto.v1.Push;
 
@@ -189,18 +188,6 @@ class PushMethodsTest {
     return IntStream.range(0, count)
         .mapToObj(i -> " alerts: '%s%02d'".formatted("x".repeat(length - 2), i))
         .collect(Collectors.joining());
-  }
-
-  @Test
-  void untilAllHostsKnowPushThereIsNoKey() {
-    store.setFormat(EntryCodec.TALK_FORMAT - 1);
-    ParleyClient bob = bob();
-
-    assertThat(bob.call(getGetCommunityMethod(), "").getPushKey()).isEmpty();
-    assertRefused(
-        FAILED_PRECONDITION,
-        "not all hosts",
-        () -> bob.call(getSetPushMethod(), phone.request("bob")));
   }
 
   @Test

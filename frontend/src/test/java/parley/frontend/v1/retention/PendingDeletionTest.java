@@ -48,7 +48,6 @@ import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.RetentionCommands.SetDeletion.Step;
 import parley.log.RetentionPolicy;
@@ -486,20 +485,6 @@ class PendingDeletionTest {
     passTicks(2);
 
     assertThat(erased()).containsExactly("bob");
-  }
-
-  @Test
-  void nothingWaitsOrIsErasedInsteadUntilAllHostsKnowTheFormat() {
-    try (FakeCluster old = new FakeCluster()) {
-      old.store().setFormat(EntryCodec.PENDING_DELETION_FORMAT - 1);
-      old.store().signUp("bob");
-      old.store().createGroup("class5b", "bob");
-      ParleyClient operator = old.parleyClient(1, FakeCluster.OPERATOR);
-      for (String name : List.of("class5b", "bob")) {
-        assertRefused(Code.FAILED_PRECONDITION, "can't wait", () -> delete(operator, name, true));
-        delete(operator, name, false);
-      }
-    }
   }
 
   @Test

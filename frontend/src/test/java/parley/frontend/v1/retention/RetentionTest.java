@@ -38,7 +38,6 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Poll;
@@ -473,16 +472,5 @@ class RetentionTest {
     admin.call(getResumeRetentionMethod(), "");
 
     assertThat(runUntil(this::deleted, found -> !found.isEmpty())).containsExactly(post);
-  }
-
-  @Test
-  void retentionIsOffUntilAllHostsKnowIt() {
-    store.setFormat(EntryCodec.RETENTION_FORMAT - 1);
-    connect();
-    assertThat(rules().getCommunity().getDays()).isZero();
-    ParleyClient.assertRefused(
-        Status.Code.FAILED_PRECONDITION, "there is no retention", () -> set("days: 1"));
-    passHours(1);
-    assertThat(store.calls("Retention")).as("questions that an older replica refuses").isZero();
   }
 }

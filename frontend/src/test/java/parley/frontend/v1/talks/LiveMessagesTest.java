@@ -25,7 +25,6 @@ import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.frontend.fake.TestClient.ChatStream;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.PostCommands.PostKey;
 import parley.proto.v1.TalkMessage;
@@ -243,15 +242,6 @@ class LiveMessagesTest {
     store.post("news", "last");
     runUntil(() -> chat.texts().contains("last"));
     assertThat(chat.received().stream().skip(1)).allMatch(one -> one.getUsername().equals("news"));
-  }
-
-  @Test
-  void aStreamThatHasOpenedDuringTheUpgradeGetsTheFirstMessage() {
-    store.setFormat(EntryCodec.TALK_FORMAT - 1);
-    WatchStream watch = watch(at(2, bob), "");
-    store.setFormat(EntryCodec.TALK_FORMAT);
-    commit("first", 0, "ann", "bob");
-    assertThat(lines(watch)).containsExactly("first");
   }
 
   @Test

@@ -6,8 +6,6 @@ import static parley.frontend.fake.Simulation.finished;
 import static parley.frontend.fake.Simulation.runUntil;
 import static parley.frontend.fake.Simulation.runUntilAsserted;
 import static parley.proto.v1.ParleyGrpc.getGetThreadMethod;
-import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
-import static parley.proto.v1.ParleyGrpc.getMarkReadMethod;
 import static parley.proto.v1.ParleyGrpc.getSendMessageMethod;
 
 import com.google.common.util.concurrent.ListenableFuture;
@@ -28,7 +26,6 @@ import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.TalkMessage;
 
@@ -245,24 +242,6 @@ class SendMessageTest {
       }
     } catch (ExecutionException e) {
       throw Status.fromThrowable(e).asRuntimeException();
-    }
-  }
-
-  @Test
-  void beforeAllHostsKnowMessagesThereAreNone() {
-    try (FakeCluster old = new FakeCluster()) {
-      old.store().setFormat(EntryCodec.TALK_FORMAT - 1);
-      Person ann = Person.signUp(old, "ann", 1);
-      old.store().signUp("ben");
-      assertRefused(Code.FAILED_PRECONDITION, "not all hosts run", () -> ann.write("Hi", "ben"));
-      assertThat(ann.talks()).isEmpty();
-      assertRefused(Code.NOT_FOUND, "no conversation", () -> ann.leave(1));
-      assertThat(
-              ann.call(getListNotificationsMethod(), "with_messages: true").getNotificationsList())
-          .isEmpty();
-      ann.call(getMarkReadMethod(), "talk: 1 talk_index: 1");
-      assertThat(old.store().command(old.store().index()))
-          .isEqualTo(new Command.MarkRead("ann", 0));
     }
   }
 

@@ -46,7 +46,7 @@ public final class Replay implements SlotReceiver {
     StateMachine timeline = storage.timeline();
     long commands = entries.stream().filter(entry -> entry.sequence() > 0).count();
     long expectedIndex = timeline.appliedIndex() + commands;
-    Batch batch = new Batch(entries.size(), EntryCodec.encode(entries, timeline.format()));
+    Batch batch = new Batch(entries.size(), EntryCodec.encode(entries));
     store(List.of(new AcceptedBatch(timeline.appliedSlot() + 1, lastEpoch, batch)));
     if (timeline.appliedIndex() != expectedIndex) {
       throw new IllegalStateException(

@@ -31,7 +31,7 @@ import parley.timelineservice.store.ReplicaStorage;
  * @param restriction the community is at least this strict afterwards
  */
 public record RestoredAccess(boolean keepsSignIns, Restriction restriction) {
-  /** Leaves the log as it was saved. */
+  /** Leaves all access as it was saved. */
   public static final RestoredAccess UNCHANGED = new RestoredAccess(true, Restriction.NONE);
 
   /** No host has this number, so no frontend's producer is fenced. */
@@ -51,21 +51,23 @@ public record RestoredAccess(boolean keepsSignIns, Restriction restriction) {
     Restriction wanted = Restriction.of(saved.settings()).and(restriction);
     boolean restricts = !wanted.equals(Restriction.of(saved.settings()));
     boolean signsOut = !keepsSignIns && signedIn(community).hasNext();
-    if (!restricts && !signsOut) {
+    boolean raises = timeline.format() < EntryCodec.FLOOR_FORMAT;
+    if (!restricts && !signsOut && !raises) {
       return Restriction.NONE;
     }
     RestoredAccess done = new RestoredAccess(!signsOut, restricts ? wanted : Restriction.NONE);
-    long id = done.idAfter(header);
+    long id = done.idAfter(header, raises);
     storage.changeBackupId(id);
+    if (raises) {
+      // The backup itself is the way back, so the hosts need none before they serve (R18).
+      replay.append(List.of(new Entry(0, 0, new Command.RaiseFormat(EntryCodec.FLOOR_FORMAT))));
+    }
     long current = register(replay, id, 0);
     if (current != id) {
       register(replay, id, current); // It replaces the producer of an earlier restore.
     }
     if (restricts) {
-      if (timeline.format() < EntryCodec.COMMUNITY_FORMAT) {
-        replay.append(
-            List.of(new Entry(0, 0, new Command.RaiseFormat(EntryCodec.COMMUNITY_FORMAT))));
-      }
+
       Command set =
           new Command.SetCommunity(
               saved.settings().with(wanted.closed(), wanted.joiners()), saved.index());
@@ -102,10 +104,11 @@ public record RestoredAccess(boolean keepsSignIns, Restriction restriction) {
     return entries;
   }
 
-  private long idAfter(BackupHeader header) {
+  private long idAfter(BackupHeader header, boolean raises) {
     return Hashing.sha256()
             .newHasher()
             .putLong(header.getId())
+            .putInt(raises ? EntryCodec.FLOOR_FORMAT : 0)
             .putBoolean(keepsSignIns)
             .putUnencodedChars(restriction.options())
             .hash()
