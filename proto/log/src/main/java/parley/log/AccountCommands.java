@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import parley.log.Command.Cases;
 import parley.log.Command.WithPassword;
 import parley.log.Command.WithProfile;
 import parley.log.PostCommands.Post;
@@ -24,11 +23,6 @@ public interface AccountCommands {
     /** Creates an unconditional command. */
     public SetProfile(String name, Profile profile) {
       this(name, profile, ANY);
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
   }
 
@@ -92,20 +86,10 @@ public interface AccountCommands {
           ? new SetPassword(name, password, link, identity, byOperator, newTimeMs, checkedIndex)
           : this;
     }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
   }
 
   /** Signs a user in. A client with the token may act as the user. */
   record AddToken(String name, Token token) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     @Override
     public Command at(long newTimeMs) {
       return new AddToken(
@@ -132,12 +116,7 @@ public interface AccountCommands {
    * @param token the index of its {@link AddToken}
    * @param expiresMs in cluster time
    */
-  record RenewToken(String name, long token, long expiresMs, long timeMs) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record RenewToken(String name, long token, long expiresMs, long timeMs) implements Command {}
 
   /**
    * Signs a user out.
@@ -145,11 +124,6 @@ public interface AccountCommands {
    * @param digest that of the token; empty for all tokens of the user
    */
   record RemoveToken(String name, ByteString digest) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Tells whether all tokens of the user end. */
     public boolean isForAll() {
       return digest.isEmpty();
@@ -183,32 +157,17 @@ public interface AccountCommands {
     public int bytes() {
       return factors.size() + codeSecret.size();
     }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
   }
 
   /** Records the use of a second factor, or a wrong code. See {@link SetSecondFactors}. */
-  record UseSecondFactors(String name, ByteString usage, long replaces) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record UseSecondFactors(String name, ByteString usage, long replaces) implements Command {}
 
   /**
    * Ends all second factors of a user.
    *
    * @param replaces as in {@link SetSecondFactors}; 0 for any
    */
-  record RemoveSecondFactors(String name, long replaces) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record RemoveSecondFactors(String name, long replaces) implements Command {}
 
   /**
    * Replaces the key that encrypts passkey challenges and sign-in tickets.
@@ -216,12 +175,7 @@ public interface AccountCommands {
    * @param key zeros after a restore
    * @param replaces the index of the key in force; 0 for none
    */
-  record SetChallengeKey(ByteString key, long replaces) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record SetChallengeKey(ByteString key, long replaces) implements Command {}
 
   /**
    * Stores how far a user has read. An index only grows, and 0 leaves it as it is.
@@ -242,11 +196,6 @@ public interface AccountCommands {
       long talkIndex,
       long announcement)
       implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Stores how far a user has read, and dismisses no announcement. */
     public MarkRead(
         String name,
@@ -293,11 +242,6 @@ public interface AccountCommands {
     /** The longest encoded subscription. */
     public static final int BYTES_MAX = MarkedField.named("SetPush", "subscription").maxLength();
 
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Returns the command that ends a subscription. */
     public static SetPush end(String name, ByteString token, long replaces) {
       return new SetPush(name, token, ByteString.EMPTY, "", replaces, 0);
@@ -320,12 +264,7 @@ public interface AccountCommands {
   }
 
   /** Phones have got all news up to this index. The mark only grows. */
-  record MarkPushed(long index) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record MarkPushed(long index) implements Command {}
 
   /**
    * Sets the key of P-256 by which push services know the cluster, and erases the one before.
@@ -349,11 +288,6 @@ public interface AccountCommands {
     /** Tells whether this replaces that key. */
     public boolean succeeds(SetPushKey other) {
       return replaces.equals(other.publicKey);
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
   }
 

@@ -78,137 +78,6 @@ public sealed interface Command
         GroupCommands.CreateGroup,
         GroupCommands.SetGroup {
 
-  /**
-   * Finds an answer for each kind of command. So a new kind compiles only once every such place
-   * knows it.
-   */
-  interface Cases<R> {
-    R of(Register register);
-
-    R of(RaiseFormat raise);
-
-    R of(CreateUser create);
-
-    R of(Follow follow);
-
-    R of(Unfollow unfollow);
-
-    R of(SetLocked set);
-
-    R of(RequestFollow request);
-
-    R of(AnswerFollow answer);
-
-    R of(Post post);
-
-    R of(RemovedPost post);
-
-    R of(RemovePost remove);
-
-    R of(RemoveUser remove);
-
-    R of(SetProfile set);
-
-    R of(SetPassword set);
-
-    R of(AddToken add);
-
-    R of(RenewToken renew);
-
-    R of(RemoveToken remove);
-
-    R of(SetSecondFactors set);
-
-    R of(UseSecondFactors use);
-
-    R of(RemoveSecondFactors remove);
-
-    R of(SetChallengeKey set);
-
-    R of(MarkRead read);
-
-    R of(React react);
-
-    R of(Mute mute);
-
-    R of(AddPicture add);
-
-    R of(RemovePicture remove);
-
-    R of(Block block);
-
-    R of(SetCommunity set);
-
-    R of(SetStanding set);
-
-    R of(AddLinks add);
-
-    R of(RemoveLinks remove);
-
-    R of(Report report);
-
-    R of(CloseReport close);
-
-    R of(EditPost edit);
-
-    R of(TalkMessage message);
-
-    R of(RemoveMessage remove);
-
-    R of(LeaveTalk leave);
-
-    R of(SetPush set);
-
-    R of(MarkPushed mark);
-
-    R of(SetPushKey set);
-
-    R of(SetJoinReason set);
-
-    R of(UseLink use);
-
-    R of(Put put);
-
-    R of(Drop drop);
-
-    R of(CreateGroup create);
-
-    R of(SetGroup set);
-
-    R of(SetMembership set);
-
-    R of(Vote vote);
-
-    R of(EndPoll end);
-
-    R of(Answer answer);
-
-    R of(SheetStep step);
-
-    R of(SheetWork work);
-
-    R of(SetStaff set);
-
-    R of(SetRetention set);
-
-    R of(SetRetentionClock set);
-
-    R of(MarkExpired mark);
-
-    R of(SetDeletion set);
-
-    R of(CloseThread close);
-
-    R of(SetAsset set);
-
-    R of(NoteRestore note);
-
-    R of(SignOutEverybody step);
-  }
-
-  /** Returns the answer for this kind of command. */
-  <R> R passTo(Cases<R> cases);
-
   /** Returns the users in the command, in the order of its components. */
   default List<String> users() {
     return CommandType.of(this).users(this);
@@ -313,23 +182,13 @@ public sealed interface Command
   }
 
   /** The entry's producer is new, and fences {@code replaces} on its host (R11). */
-  record Register(int host, long replaces) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record Register(int host, long replaces) implements Command {}
 
   /**
    * The log may use this format ({@link EntryCodec#FORMAT}) from the next slot on, because all
    * hosts know it. The primary writes this command itself, without a producer.
    */
-  record RaiseFormat(int format) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record RaiseFormat(int format) implements Command {}
 
   /** A command from which an account has its profile. */
   sealed interface WithProfile extends Command

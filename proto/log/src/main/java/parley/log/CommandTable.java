@@ -7,8 +7,8 @@ import java.util.function.BiFunction;
 
 /**
  * Has one row for each of some kinds of commands, which several classes may contribute. It has no
- * default, so a missing row is an error. For an answer to every kind, implement {@link
- * Command.Cases}. Thread-safe once it is filled.
+ * default, so a missing row is an error. For an answer to every kind, switch over {@link
+ * Command#commandCase}. Thread-safe once it is filled.
  *
  * @param <A> what a row gets beside its command
  */

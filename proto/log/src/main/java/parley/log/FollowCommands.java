@@ -1,7 +1,6 @@
 package parley.log;
 
 import java.util.List;
-import parley.log.Command.Cases;
 import parley.log.PostCommands.Post;
 
 /** The commands about follows and locked accounts. See {@link Command}. */
@@ -12,11 +11,6 @@ public interface FollowCommands {
    * @param timeMs as in {@link Post}; also 0 for follows from before format 2 of the log
    */
   record Follow(String follower, String followee, long timeMs) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Creates a follow that the primary has not received yet. */
     public Follow(String follower, String followee) {
       this(follower, followee, 0);
@@ -34,34 +28,14 @@ public interface FollowCommands {
   }
 
   /** Ends a follow from this entry's index on, or withdraws a pending request. */
-  record Unfollow(String follower, String followee) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record Unfollow(String follower, String followee) implements Command {}
 
   /** Decides whether new followers of a user need approval. */
-  record SetLocked(String name, boolean locked) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record SetLocked(String name, boolean locked) implements Command {}
 
   /** Asks to follow a locked account. */
-  record RequestFollow(String follower, String followee, long timeMs) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record RequestFollow(String follower, String followee, long timeMs) implements Command {}
 
   /** Approves or rejects a pending request to follow {@code name}. */
-  record AnswerFollow(String name, String follower, boolean approved) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record AnswerFollow(String name, String follower, boolean approved) implements Command {}
 }

@@ -2,7 +2,6 @@ package parley.log;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
-import parley.log.Command.Cases;
 import parley.log.Command.Joining;
 import parley.log.SettingsCommands.SetCommunity;
 
@@ -18,11 +17,6 @@ public interface GroupCommands {
     /** Returns the group's first settings. */
     public SetGroup settings() {
       return new SetGroup(name, displayName, about, closed, false, false, 0);
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
   }
 
@@ -55,11 +49,6 @@ public interface GroupCommands {
         boolean deleted,
         long replaces) {
       this(name, displayName, about, closed, managersOnly, deleted, replaces, false);
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
   }
 
@@ -96,11 +85,6 @@ public interface GroupCommands {
 
     public boolean hasLink() {
       return !link.isEmpty();
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
   }
 }

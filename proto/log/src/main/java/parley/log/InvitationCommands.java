@@ -2,7 +2,6 @@ package parley.log;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
-import parley.log.Command.Cases;
 
 /** The commands that make and end invitations. See {@link Command}. */
 public interface InvitationCommands {
@@ -67,11 +66,6 @@ public interface InvitationCommands {
     public List<LinkDigest> links() {
       return digests.stream().map(LinkDigest::new).toList();
     }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
   }
 
   /**
@@ -84,11 +78,6 @@ public interface InvitationCommands {
     /** Withdraws all links. */
     public RemoveLinks(long index) {
       this(index, 0, false);
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
   }
 }

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import parley.log.AccountCommands.Profile;
 import parley.log.AccountCommands.SetPassword;
-import parley.log.Command.Cases;
 import parley.log.Command.Joining;
 import parley.log.Command.WithPassword;
 import parley.log.Command.WithProfile;
@@ -64,11 +63,6 @@ public interface MemberCommands {
       this(name, profile, password, ByteString.EMPTY, List.of(), identity, 0);
     }
 
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Creates a user without a profile and without a password. */
     public CreateUser(String name) {
       this(name, Profile.EMPTY, "", 0);
@@ -79,11 +73,6 @@ public interface MemberCommands {
   record SetJoinReason(String name, String text) implements Command {
     /** The longest text, in characters. */
     public static final int TEXT_CHARS_MAX = MarkedField.named("SetJoinReason", "text").maxLength();
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
   }
 
   /**
@@ -100,11 +89,6 @@ public interface MemberCommands {
     public UseLink(String name, ByteString link, long timeMs) {
       this(name, link, List.of(), timeMs);
     }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
   }
 
   /**
@@ -117,30 +101,15 @@ public interface MemberCommands {
     public SetStanding(String name, Standing standing) {
       this(name, standing, false);
     }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
   }
 
   /** Makes a member staff, or takes that back. */
-  record SetStaff(String name, boolean staff) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record SetStaff(String name, boolean staff) implements Command {}
 
   /**
    * Deletes a user with all posts, follows and followers. The name stays taken, so that nobody can
    * pose as its former owner. From {@link EntryCodec#SAFEGUARD_FORMAT} on, the name of a user who
    * still waits is free again.
    */
-  record RemoveUser(String name) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record RemoveUser(String name) implements Command {}
 }

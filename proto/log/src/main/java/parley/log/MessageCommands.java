@@ -2,7 +2,6 @@ package parley.log;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
-import parley.log.Command.Cases;
 import parley.log.Command.Deletion;
 import parley.log.Command.Written;
 import parley.log.ModerationCommands.Report;
@@ -58,11 +57,6 @@ public interface MessageCommands {
       this(author, talk, others, text, more.encode(), key, false, 0);
     }
 
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Returns the message as a {@link Report} copies it. */
     public Post asPost() {
       return new Post(author, text, 0, 0, false, PostKey.NONE, timeMs, more);
@@ -85,11 +79,6 @@ public interface MessageCommands {
     public RemoveMessage(String author, long index, long talk, List<String> others) {
       this(author, index, talk, others, 0);
     }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
   }
 
   /**
@@ -100,11 +89,6 @@ public interface MessageCommands {
   record LeaveTalk(String name, long talk, List<String> others, long timeMs) implements InTalk {
     public LeaveTalk {
       others = List.copyOf(others);
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
   }
 }

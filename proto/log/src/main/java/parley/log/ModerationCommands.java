@@ -3,7 +3,6 @@ package parley.log;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
-import parley.log.Command.Cases;
 import parley.log.Command.Notifying;
 import parley.log.MessageCommands.TalkMessage;
 import parley.log.PostCommands.Post;
@@ -17,11 +16,6 @@ public interface ModerationCommands {
    * @param untilMs when the mute ends, by the cluster's clock since 1970; 0 for never
    */
   record Mute(String name, String muted, boolean off, long untilMs) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Begins a mute that has no end, or ends one. */
     public Mute(String name, String muted, boolean off) {
       this(name, muted, off, 0);
@@ -30,11 +24,6 @@ public interface ModerationCommands {
 
   /** Hides two users from each other and ends their follows, or, if {@code off}, ends the block. */
   record Block(String name, String blocked, boolean off) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     @Override
     public List<String> users() {
       return List.of(name, blocked);
@@ -74,11 +63,6 @@ public interface ModerationCommands {
     public Report {
       posts = List.copyOf(posts);
       told = List.copyOf(told);
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
 
     /** Encodes posts as a copy. */
@@ -141,18 +125,8 @@ public interface ModerationCommands {
     public static CloseReport of(Report report, long index, Result result) {
       return new CloseReport(index, report.name(), report.about(), result);
     }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
   }
 
   /** Closes or reopens the thread whose first post has this author and index. */
-  record CloseThread(String author, long index, boolean closed) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record CloseThread(String author, long index, boolean closed) implements Command {}
 }

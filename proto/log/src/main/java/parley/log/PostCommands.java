@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import parley.log.Command.Cases;
 import parley.log.Command.Deletion;
 import parley.log.Command.Notifying;
 import parley.log.Command.OfPost;
@@ -40,11 +39,6 @@ public interface PostCommands {
       long editedMs,
       long parent)
       implements Written {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     @Override
     public CommandCase commandCase() {
       return CommandCase.POST;
@@ -158,11 +152,6 @@ public interface PostCommands {
     }
 
     @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
-    @Override
     public List<String> users() {
       return List.of(author);
     }
@@ -182,11 +171,6 @@ public interface PostCommands {
    */
   record RemovePost(String author, long index, boolean keepsPictures, long parent, long expiredBy)
       implements Deletion {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Deletes a post on a user's demand. */
     public RemovePost(String author, long index, boolean keepsPictures, long parent) {
       this(author, index, keepsPictures, parent, 0);
@@ -231,11 +215,6 @@ public interface PostCommands {
       long readIndex,
       OptionalLong keptEditedMs)
       implements Written, OfPost {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Creates an edit by the post's author. */
     public EditPost(
         String author,
@@ -307,11 +286,6 @@ public interface PostCommands {
    */
   record AddPicture(String name, Picture picture, long again, boolean removed, long timeMs)
       implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Creates a command that the primary has not received yet. */
     public AddPicture(String name, Picture picture, long again) {
       this(name, picture, again, false, 0);
@@ -332,12 +306,7 @@ public interface PostCommands {
    * Deletes the {@link AddPicture} at this index. The caller has read it, and checked that it
    * belongs to this user. The file is deleted, too, unless a post or profile shows it.
    */
-  record RemovePicture(String name, long index) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record RemovePicture(String name, long index) implements Command {}
 
   /**
    * Begins or ends a user's reaction to a post.
@@ -352,11 +321,6 @@ public interface PostCommands {
   record React(
       String name, String author, long index, Kind kind, long ends, long writer, long timeMs)
       implements OfPost, Once {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** The kinds of reactions, in the order of their numbers on the wire, from 1. */
     public enum Kind {
       LIKE(PostingKind.MY_LIKES, PostingKind.LIKED),
@@ -453,11 +417,6 @@ public interface PostCommands {
       choices = List.copyOf(choices);
     }
 
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Returns the key that all votes in this poll have among their user's reactions. */
     @Override
     public PostKey key() {
@@ -474,11 +433,6 @@ public interface PostCommands {
 
     public EndPoll {
       told = List.copyOf(told);
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
 
     /** Returns the key that this batch has among the author's reactions. */

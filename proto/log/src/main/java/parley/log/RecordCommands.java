@@ -1,7 +1,6 @@
 package parley.log;
 
 import com.google.protobuf.ByteString;
-import parley.log.Command.Cases;
 import parley.log.PostCommands.RemovePost;
 
 /** The commands that store and drop records of any kind. See {@link Command}. */
@@ -47,11 +46,6 @@ public interface RecordCommands {
       int limit,
       long replaces)
       implements RecordWrite {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     /** Returns the length of the value, which erasing does not change. */
     public int bytes() {
       return value.size() + secretValue.size();
@@ -69,10 +63,5 @@ public interface RecordCommands {
    * @param keepsPictures for a scheduled post: as in {@link RemovePost}
    */
   record Drop(String owner, int kind, long key, long replaces, boolean keepsPictures)
-      implements RecordWrite {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+      implements RecordWrite {}
 }

@@ -1,6 +1,5 @@
 package parley.log;
 
-import parley.log.Command.Cases;
 import parley.log.PostCommands.Post;
 
 /** The commands about retention and pending deletions. See {@link Command}. */
@@ -14,12 +13,7 @@ public interface RetentionCommands {
    * @param tick the clock's present tick; 0 without a clock
    * @param replaces the index of the rule in force; 0 for none
    */
-  record SetRetention(int days, int interimDays, long tick, long replaces) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record SetRetention(int days, int interimDays, long tick, long replaces) implements Command {}
 
   /**
    * Starts, advances, suspends or resumes the clock of the {@link RetentionPolicy}.
@@ -33,11 +27,6 @@ public interface RetentionCommands {
   record SetRetentionClock(
       long tick, long cluster, boolean jumped, boolean restored, long replaces, long timeMs)
       implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-
     public boolean isSuspended() {
       return jumped || restored;
     }
@@ -51,11 +40,6 @@ public interface RetentionCommands {
   record MarkExpired(long rule, long throughIndex) implements Command {
     /** Stands for the ends of pins, whose posts a rule may have passed over. */
     public static final long UNPINNED = 0;
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
   }
 
   /**
@@ -77,11 +61,6 @@ public interface RetentionCommands {
     /** Creates a step that ends the wait. */
     public SetDeletion(String name, Step step) {
       this(name, step, 0, false);
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
   }
 }

@@ -1,7 +1,6 @@
 package parley.log;
 
 import com.google.protobuf.ByteString;
-import parley.log.Command.Cases;
 
 /**
  * The commands about the whole community: its settings, its assets and its restores. See {@link
@@ -14,23 +13,13 @@ public interface SettingsCommands {
    * @param replaces the index of the settings that the sender has changed; 0 for the first ones.
    *     The outcome is {@link Outcome#OUT_OF_SEQUENCE} if there are newer ones
    */
-  record SetCommunity(CommunitySettings settings, long replaces) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record SetCommunity(CommunitySettings settings, long replaces) implements Command {}
 
   /** Replaces the {@link Asset} with this ordinal. Empty content removes it. */
   record SetAsset(int kind, ByteString content) implements Command {
     /** Returns the length of the content, which erasure keeps. */
     public int bytes() {
       return content.size();
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
   }
 
@@ -39,12 +28,7 @@ public interface SettingsCommands {
    *
    * @param momentMs the moment that was restored; 0 if unknown
    */
-  record NoteRestore(long backup, long momentMs) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record NoteRestore(long backup, long momentMs) implements Command {}
 
   /**
    * Begins to sign everybody out after a restore, or stores the progress.
@@ -52,10 +36,5 @@ public interface SettingsCommands {
    * @param replaces the index of the {@link NoteRestore}, or of the previous step
    * @param nextUser all users with lower ids have been signed out
    */
-  record SignOutEverybody(long replaces, int nextUser, boolean finished) implements Command {
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
-  }
+  record SignOutEverybody(long replaces, int nextUser, boolean finished) implements Command {}
 }

@@ -2,7 +2,6 @@ package parley.log;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import parley.log.Command.Cases;
 import parley.log.Command.Notifying;
 import parley.log.Command.OfPost;
 import parley.proto.store.SheetAction;
@@ -76,11 +75,6 @@ public interface SheetCommands {
                           waited.get(i)))
           .toList();
     }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
   }
 
   /** One step of the hosts' work on a sign-up sheet, in any log format. */
@@ -134,11 +128,6 @@ public interface SheetCommands {
       return new SheetWork(
           author, index, action, replaces, told, organizer.equals(author) ? "" : organizer, timeMs);
     }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
-    }
   }
 
   /** A step in the log formats 30 to 35. Only {@link #action} gives its fields a meaning. */
@@ -176,11 +165,6 @@ public interface SheetCommands {
     @Override
     public SheetAction action() {
       return OldSheetSteps.action(this);
-    }
-
-    @Override
-    public <R> R passTo(Cases<R> cases) {
-      return cases.of(this);
     }
   }
 }
