@@ -26,7 +26,7 @@ import parley.coordinator.supervision.ClusterLock;
 public final class ZooKeeperLock implements ClusterLock {
   static final String PATH = "/parley/tenth-process";
 
-  /** Release 1.1 knows only {@link #PATH}, so its jobs neither queue nor yield. */
+  /** Orders the jobs that wait for {@link #PATH}. */
   static final String QUEUE = PATH + "-queue";
 
   /** Exists while the holder yields. Deleting it asks the holder to give up. */

@@ -240,17 +240,10 @@ public final class Lookup extends Query<Lookup.Found> {
     return this;
   }
 
-  /**
-   * Asks for a part of a thread in reading order.
-   *
-   * @param cursor the part begins after it; empty to begin at position {@code start}, and to list
-   *     the earlier indexes without their commands
-   * @param end at most 4,096
-   */
-  public Lookup threadSlice(long upToIndex, Optional<ThreadCursor> cursor, int start, int end) {
-    cursor.ifPresent(request::setThreadCursor);
-    request.setThreadStart(start).setThreadEnd(end);
-    return withThreads().part(0, upToIndex, true, Math.min(end, LIMIT_MAX));
+  /** Asks for the next replies of the one thread among the lists, at most 4,096. */
+  public Lookup threadSlice(long upToIndex, ThreadCursor cursor, int size) {
+    request.setThreadCursor(cursor).setThreadEnd(size);
+    return withThreads().part(0, upToIndex, true, Math.min(size, LIMIT_MAX));
   }
 
   /**

@@ -103,7 +103,7 @@ final class CalendarFile {
    * from the log, so all hosts agree. An example ({@code CalendarsTest}):
    *
    * <ol>
-   *   <li>A new event has the sequence 1000. Release 1.4 served the revision, which is lower.
+   *   <li>A new event has the sequence 1000. Calendars may still hold a lower revision.
    *   <li>Bob answers, which gives 1001 in his calendar, and withdraws, which gives 1002.
    *   <li>The event moves, which gives 2002. Its single file has no answer, and 2000, so it too
    *       replaces every copy with the old time.

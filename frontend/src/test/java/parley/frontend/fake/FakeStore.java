@@ -113,8 +113,6 @@ public final class FakeStore implements AutoCloseable {
   /** In the year 9999, the last one that JSON can show. */
   private static final long TOKENS_END_MS = 253_400_000_000_000L;
 
-  private static final UnaryOperator<LookupRequest> AS_SENT = lookup -> lookup;
-
   private static final int RUN_BYTES = 16 << 10;
 
   /** The producer of {@link #commitDeed}, and its host, which no cluster has. */
@@ -146,7 +144,6 @@ public final class FakeStore implements AutoCloseable {
   private boolean withholdsSettings;
   private boolean full;
 
-  private volatile UnaryOperator<LookupRequest> alterLookup = AS_SENT;
   private volatile Optional<UnaryOperator<Object>> alterReply = Optional.empty();
   private final SetMultimap<Integer, Long> damaged = LinkedHashMultimap.create();
   private final List<Integer> damagedReads = new ArrayList<>();
@@ -386,11 +383,6 @@ public final class FakeStore implements AutoCloseable {
   /** How many calls have carried queries, a batch counting once. */
   public synchronized int roundTrips() {
     return roundTrips;
-  }
-
-  /** From now on replicas get altered lookups, such as without fields that a release lacks. */
-  public void alterLookups(UnaryOperator<LookupRequest> alter) {
-    alterLookup = alter;
   }
 
   /** From now on frontends get altered replies to their queries. */
@@ -954,8 +946,7 @@ public final class FakeStore implements AutoCloseable {
         || alterReply.isPresent()
         || !damaged.isEmpty()
         || historyCut < Integer.MAX_VALUE
-        || withholdsSettings
-        || !alterLookup.equals(AS_SENT);
+        || withholdsSettings;
   }
 
   private <Q, A> ServerMethodDefinition<Q, A> directed(
@@ -978,10 +969,8 @@ public final class FakeStore implements AutoCloseable {
       return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(
           real.startCall(this, headers)) {
         @Override
-        @SuppressWarnings("unchecked") // An altered request keeps its type.
         public void onMessage(Q message) {
-          request =
-              message instanceof LookupRequest lookup ? (Q) alterLookup.apply(lookup) : message;
+          request = message;
           super.onMessage(request);
         }
 

@@ -218,13 +218,14 @@ class RepeatedStatusesTest extends MastodonTest {
       upgrading.store().setFormat(EntryCodec.FLOOR_FORMAT);
       upgrading.store().useLastRelease(1, 2, 3);
       String token = upgrading.store().signUp("alice");
+      String first = id(begin(upgrading.browser(2), token, Kind.PUBLIC.form));
       var status = begin(upgrading.browser(1), token, Kind.PUBLIC.form);
       Simulation.advance(Duration.ofSeconds(1));
       assertThat(status).isNotDone();
       upgrading.parleyClient(1, "Bearer " + token).post("alice", "Other calls go on", "1");
 
       upgrading.store().useLastRelease(1, 2);
-      assertThat(id(status)).isEqualTo(id(begin(upgrading.browser(2), token, Kind.PUBLIC.form)));
+      assertThat(id(status)).isEqualTo(first);
     }
   }
 }

@@ -1,6 +1,7 @@
 package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 
 import com.google.common.util.concurrent.ListenableFuture;
@@ -54,10 +55,7 @@ class UpgradeTest {
     Simulation.advance(Duration.ofSeconds(2));
     store.setFormat(EntryCodec.FLOOR_FORMAT);
 
-    assertThat(Simulation.finished(users))
-        .failsWithin(Duration.ZERO)
-        .withThrowableThat()
-        .withMessageContaining("only members");
+    assertThatThrownBy(() -> Simulation.finished(users).get()).hasMessageContaining("only members");
   }
 
   @Test

@@ -131,7 +131,7 @@ final class LookupQuery {
     if (request.hasThreadCursor()) {
       return Math.max(1, request.getThreadEnd() - request.getThreadStart());
     }
-    return request.getThreadEnd() == 0 ? request.getLimit() : request.getThreadEnd();
+    return request.getLimit();
   }
 
   private static void requireAtMost(String what, long value, int max) {
@@ -147,14 +147,14 @@ final class LookupQuery {
     if (request.getPostAlertsCount() > 0) {
       lists.add(alertedPosts());
     }
-    int start = request.hasThreadCursor() ? 0 : request.getThreadStart();
+
     for (int i = 0; i < lists.size(); i++) {
       List<Long> list = lists.get(i);
       reply.addLists(Postings.newBuilder().addAllIndexes(list));
       listed.addAll(
           i < request.getKeysCount() && PostingKind.QUOTES.has(request.getKeys(i))
               ? visible.quotes().counted(list)
-              : list.subList(Math.min(start, list.size()), list.size()));
+              : list);
     }
 
     Arrays.stream(visible.lengths(request.getCountedKeysList())).forEach(reply::addLengths);

@@ -49,9 +49,6 @@ import parley.timelineservice.state.reads.Visibility;
 final class PageQuery {
   private static final int PROFILES_MAX = 1_000;
 
-  /** A frontend of release 1.1 takes a page with any profile for one with all. */
-  private static final int OLDER_PROFILES_MAX = 200;
-
   /** For the posts of a timeline, and again for the related posts. */
   private static final int BYTES_MAX = 2 << 20;
 
@@ -133,7 +130,7 @@ final class PageQuery {
       reply.setReadIndex(
           community.accounts().packed(community.users().id(request.getViewer())).read().timeline());
     }
-    return reply.setHasDetails(true).setHasRelated(request.getWithRelated());
+    return reply.setHasDetails(true);
   }
 
   /** Returns the answered posts, those of the newest replies first. */
@@ -301,7 +298,7 @@ final class PageQuery {
     for (EncodedPost post : named) {
       post.addressed().forEach(name -> users.add(community.users().id(name)));
     }
-    if (users.size() > (request.getWithRelated() ? PROFILES_MAX : OLDER_PROFILES_MAX)) {
+    if (users.size() > PROFILES_MAX) {
       return;
     }
     long[] lastPosts = ProfilesQuery.lastPosts(reads, acting, request.getAppliedIndex());

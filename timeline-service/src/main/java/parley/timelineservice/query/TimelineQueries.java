@@ -31,8 +31,6 @@ import parley.proto.store.GroupMembersReply;
 import parley.proto.store.GroupMembersRequest;
 import parley.proto.store.GroupsReply;
 import parley.proto.store.GroupsRequest;
-import parley.proto.store.HistoriesReply;
-import parley.proto.store.HistoriesRequest;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.LookupReply;
@@ -66,8 +64,7 @@ public final class TimelineQueries {
   static final int MAX_FOLLOWEES = 100_000;
   static final int MAX_NAMES = 10_000;
   static final int MAX_PROFILES = 1_000;
-  private static final int MAX_HISTORIES = 16;
-  private static final int HISTORIES_BYTES = 4 << 20;
+
   private static final int ATTEMPTS_MAX = 3;
   private static final int MAX_REPORTS = 10_000;
 
@@ -79,20 +76,6 @@ public final class TimelineQueries {
     this.host = host;
     this.reads = reads;
     this.encoder = new PageEncoder(reads);
-  }
-
-  public HistoriesReply histories(HistoriesRequest batch) {
-    requireLimit(batch.getRequestsCount(), MAX_HISTORIES);
-    HistoriesReply.Builder replies = HistoriesReply.newBuilder();
-    for (int i = 0, bytes = 0; i < batch.getRequestsCount() && bytes < HISTORIES_BYTES; i++) {
-      try {
-        replies.addReplies(history(batch.getRequests(i)));
-      } catch (QueryException refused) {
-        break; // the frontend repeats this request alone, and then gets the error
-      }
-      bytes += replies.getReplies(i).getSerializedSize();
-    }
-    return replies.build();
   }
 
   public HistoryReply history(HistoryRequest request) {

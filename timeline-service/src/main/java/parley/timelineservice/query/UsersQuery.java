@@ -72,11 +72,7 @@ final class UsersQuery {
     }
     Page page =
         request.hasDirectory() ? new DirectoryQuery(request, reads, visibility).page() : page();
-    UsersReply.Builder reply =
-        UsersReply.newBuilder()
-            .setNext(page.next())
-            .setMore(page.more())
-            .setIsDirectory(request.hasDirectory());
+    UsersReply.Builder reply = UsersReply.newBuilder().setNext(page.next()).setMore(page.more());
     page.ids().forEach(id -> reply.addNames(community.users().name(id)));
     if (request.getWithProfiles()) {
       reply.addAllProfiles(profiles.apply(page.ids()));

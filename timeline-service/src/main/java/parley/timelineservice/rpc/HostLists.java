@@ -59,14 +59,10 @@ public record HostLists(RpcThreads threads, Access access) {
   /** A host's contribution to {@link HostSettings}. */
   public record Report(int host, Map<String, String> settings, long backupEra) {
 
-    /** Reads a status. Release 1.1 and older ones tell only whether they make backups. */
+    /** Reads a status. */
     public static Report of(StatusReply reply) {
       return new Report(
-          reply.getStatus().getHost(),
-          reply.getHostSettingsCount() > 0
-              ? reply.getHostSettingsMap()
-              : HostSettings.ofOlderRelease(reply.hasBackups()),
-          reply.getBackupEra());
+          reply.getStatus().getHost(), reply.getHostSettingsMap(), reply.getBackupEra());
     }
   }
 

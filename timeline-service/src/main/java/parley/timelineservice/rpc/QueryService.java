@@ -33,7 +33,7 @@ import parley.timelineservice.state.reads.TimelineReads;
 
 /** Answers the calls of the store that only read the timeline, and so need no role and no timer. */
 class QueryService implements StoreGrpc.AsyncService, BindableService {
-  /** The limit for expensive queries that wait. An older frontend sends up to 33 at once. */
+  /** The limit for expensive queries that wait. */
   static final int EXPENSIVE_MAX = 128;
 
   private static final int BATCH_BYTES = 4 << 20;
@@ -60,7 +60,7 @@ class QueryService implements StoreGrpc.AsyncService, BindableService {
     this.queries = new TimelineQueries(host, reads);
     this.readers = readers;
     add(StoreGrpc.getHistoryMethod(), queries::history);
-    add(StoreGrpc.getHistoriesMethod(), queries::histories);
+
     add(StoreGrpc.getLookupMethod(), queries::lookup);
     add(StoreGrpc.getUsersMethod(), queries::users);
     add(StoreGrpc.getProfilesMethod(), queries::profiles);

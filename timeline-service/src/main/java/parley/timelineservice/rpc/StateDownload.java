@@ -65,7 +65,7 @@ public final class StateDownload implements StateSource {
       Status status = e.getStatus();
       throw switch (status.getCode()) {
         case ABORTED -> new IsPrimary();
-        case UNIMPLEMENTED -> new Unavailable("it runs an older release", e);
+
         default -> new Unavailable(StatusWords.of(status), e);
       };
     } catch (TimeoutException e) {

@@ -68,8 +68,8 @@ public enum ResumeToken {
   /** For GetThread: the next page has replies to the post behind this index. */
   THREAD("d1", 1),
   /**
-   * For slices of GetThread: the last ancestor so far, the number of replies so far, the index that
-   * a frontend needs, and the cursor if there is one.
+   * For slices of GetThread: the last ancestor so far, an unused number, the index that a frontend
+   * needs, and the cursor if there is one.
    */
   WHOLE_THREAD("d2", 3, true),
   /** For live home timelines: they continue behind this index. */

@@ -263,25 +263,13 @@ public final class SheetMapping {
           .setOwnAnswer(results.getOwnAnswer())
           .setOwnRevision(results.getOwnRevision())
           .setOwnAnswerOutdated(
-              isOutdated(sheet, results.getOwnRevision(), options(claims(results))))
-          .addAllOwnPeople(people(claims(results)))
+              isOutdated(sheet, results.getOwnRevision(), options(results.getOwnClaimsList())))
+          .addAllOwnPeople(people(results.getOwnClaimsList()))
           .setMayWithdraw(results.getOwnAnswer() != 0 && (!poll.getEnded() || isBeforeEvent))
           .setOrganizes(results.getOrganizes())
           .setManagesAnswers(results.getManagesAnswers());
       nextReminderMs(results, nowMs).map(PostMapping::time).ifPresent(sheet::setNextReminderTime);
     }
-  }
-
-  /** Returns the caller's choices. */
-  public static List<SheetClaim> claims(PollResults results) {
-    return claims(results.getOwnClaimsList(), results.getOwnChoicesList());
-  }
-
-  /** A replica of release 1.4 reports only the options. */
-  public static List<SheetClaim> claims(List<SheetClaim> reported, List<Integer> options) {
-    return reported.isEmpty()
-        ? Lists.transform(options, option -> SheetClaim.newBuilder().setOption(option).build())
-        : reported;
   }
 
   /** Returns the cluster time from which the author may remind again; empty if she may now. */

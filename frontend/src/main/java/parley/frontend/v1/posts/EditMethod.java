@@ -137,7 +137,7 @@ public record EditMethod(Pages pages) {
             .reply()
             .getPollsOrDefault(index, PollResults.getDefaultInstance());
     long nowMs = call.services().time().nowMs();
-    if (!results.getClosed() && nowMs < poll.closesMs()) {
+    if (poll.sheet().isPresent() && !results.getClosed() && nowMs < poll.closesMs()) {
       return poll.revised()
           .recording(SheetCorrection.ofText(rewords).setBy(author.name()).setTimeMs(nowMs).build());
     }

@@ -12,7 +12,6 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.v1.pages.PollMapping;
-import parley.frontend.v1.pages.SheetMapping;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
@@ -64,7 +63,7 @@ record NewAnswer(Tally tally, List<Choice> choices) {
 
   /** Takes the options of a client that knows no people. Her people keep those that they have. */
   static NewAnswer of(Tally tally, List<Integer> options) {
-    List<SheetClaim> before = SheetMapping.claims(tally.results());
+    List<SheetClaim> before = tally.results().getOwnClaimsList();
     List<Choice> choices = new ArrayList<>();
     for (int option : options.stream().sorted().toList()) {
       List<SheetClaim> kept = before.stream().filter(it -> it.getOption() == option).toList();
@@ -114,7 +113,7 @@ record NewAnswer(Tally tally, List<Choice> choices) {
   }
 
   private Optional<SheetClaim> before(Choice choice) {
-    return SheetMapping.claims(tally.results()).stream()
+    return tally.results().getOwnClaimsList().stream()
         .filter(it -> it.getPerson() == choice.person && it.getOption() == choice.option)
         .findFirst();
   }
@@ -126,7 +125,7 @@ record NewAnswer(Tally tally, List<Choice> choices) {
   boolean changesNothing() {
     return added().isEmpty()
         && Set.copyOf(choices).size() == choices.size()
-        && choices.size() == SheetMapping.claims(tally.results()).size();
+        && choices.size() == tally.results().getOwnClaimsList().size();
   }
 
   /** Returns whether a member who has answered promises nothing new. She may until the event. */

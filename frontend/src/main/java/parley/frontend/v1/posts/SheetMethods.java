@@ -154,7 +154,7 @@ public record SheetMethods(RandomGenerator random) {
         ListSheetAnswersResponse.newBuilder()
             .setNextPageToken(page.getNext() == 0 ? "" : Long.toString(page.getNext()));
     for (SheetReply.Row row : page.getRowsList()) {
-      List<SheetClaim> claims = SheetMapping.claims(row.getClaimsList(), row.getChoicesList());
+      List<SheetClaim> claims = row.getClaimsList();
       var answer =
           response
               .addAnswersBuilder()

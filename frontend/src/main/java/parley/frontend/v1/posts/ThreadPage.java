@@ -51,15 +51,14 @@ final class ThreadPage {
   }
 
   ThreadPage withSlice(ThreadSlice.Position from, int size, boolean pagesAncestors) {
-    Lookup.Found found = lookUp(ThreadSlice.ask(post, from, size));
+    Lookup.Found found = lookUp(ThreadSlice.ask(post, from, size, call.asOf()));
     ThreadSlice slice =
         pagesAncestors
-            ? ThreadSlice.of(post, from, size, found.reply(), details.posts())
-            : ThreadSlice.replies(
-                post, from, size, found.reply(), details.posts(), PageSize.BYTES_MAX);
+            ? ThreadSlice.of(post, from, found.reply(), details.posts())
+            : ThreadSlice.replies(post, from, found.reply(), details.posts(), PageSize.BYTES_MAX);
     ancestors = pagesAncestors ? slice.ancestors() : nearestAncestors();
     replies = slice.replies();
-    nextToken = slice.next().map(next -> next.token(call.cluster())).orElse("");
+    nextToken = slice.next().map(next -> next.token(call)).orElse("");
     return this;
   }
 
@@ -76,10 +75,9 @@ final class ThreadPage {
     replies = branches.posts();
     ancestors = isFirst ? nearestAncestors() : List.of();
     if (branches.cutAfter() > 0) {
-      // Only the first page knows how many replies precede the cursor.
-      int count = after == 0 ? branches.cutAfter() : ThreadSlice.COUNTED_MAX;
+
       ThreadCursor cursor = ThreadSlice.after(order.get(branches.cutAfter() - 1));
-      nextToken = new ThreadSlice.Position(post, count, call.asOf(), cursor).token(call.cluster());
+      nextToken = new ThreadSlice.Position(post, cursor).token(call);
     } else if (branches.next() >= 0) {
       nextToken = ResumeToken.THREAD.of(call.cluster(), branches.next());
     }

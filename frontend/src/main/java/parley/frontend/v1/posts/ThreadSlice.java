@@ -20,56 +20,36 @@ import parley.proto.v1.Post;
  * @param next where the next page begins; empty on the last page
  */
 record ThreadSlice(List<Post> ancestors, List<Post> replies, Optional<Position> next) {
-  /** Page tokens of release 1.0 have no cursor, and count at most so many replies. */
-  static final int COUNTED_MAX = 4_096;
-
   private static final ThreadCursor START = ThreadCursor.getDefaultInstance();
 
   /**
    * The beginning of a page.
    *
    * @param ancestor the page has the ancestors after this index; the post's index if none are left
-   * @param reply the number of replies on earlier pages, for tokens without a cursor
-   * @param asOf later replies are left out, because they would shift that number
-   * @param cursor has the index 0 at the start, and in tokens of release 1.0
+   * @param cursor has the index 0 at the first reply
    */
-  record Position(long ancestor, int reply, long asOf, ThreadCursor cursor) {
+  record Position(long ancestor, ThreadCursor cursor) {
     /** Parses a page token, and waits until this frontend can read that page. */
     static Position resume(Call call, String pageToken) {
       if (pageToken.isEmpty()) {
         call.sync();
-        return new Position(0, 0, call.asOf(), START);
+        return new Position(0, START);
       }
       ResumeToken.Place token = ResumeToken.WHOLE_THREAD.read("page_token", pageToken);
       long[] numbers = token.numbers();
       call.syncTo(token.cluster(), numbers[2]);
-      int reply = (int) Math.min(numbers[1], COUNTED_MAX);
-      if (numbers[3] == 0) {
-        return new Position(numbers[0], reply, numbers[2], START);
-      }
       call.sync();
       return new Position(
           numbers[0],
-          reply,
-          call.asOf(),
           ThreadCursor.newBuilder()
               .setIndex(numbers[3] / 2)
               .setSkipsReplies(numbers[3] % 2 == 1)
               .build());
     }
 
-    /** A token with a cursor omits {@link #asOf}, so its page also has replies that came since. */
-    String token(long cluster) {
-      return ResumeToken.WHOLE_THREAD.of(
-          cluster,
-          ancestor,
-          reply,
-          cursor.getIndex() == 0 ? asOf : cursor.getIndex(),
-          2 * cursor.getIndex() + (cursor.getSkipsReplies() ? 1 : 0));
-    }
-
-    private int end(int size) {
-      return Math.min(COUNTED_MAX, reply + size);
+    String token(Call call) {
+      long place = 2 * cursor.getIndex() + (cursor.getSkipsReplies() ? 1 : 0);
+      return ResumeToken.WHOLE_THREAD.of(call.cluster(), ancestor, 0, call.asOf(), place);
     }
   }
 
@@ -78,48 +58,36 @@ record ThreadSlice(List<Post> ancestors, List<Post> replies, Optional<Position> 
   }
 
   /** Returns the question for a page of up to {@code size} replies. */
-  static Lookup ask(long post, Position from, int size) {
-    boolean hasCursor = from.reply == 0 || from.cursor.getIndex() != 0;
+  static Lookup ask(long post, Position from, int size, long asOf) {
     Lookup lookup =
-        new Lookup()
-            .list(PostingKind.REPLIES.key(post))
-            .threadSlice(
-                from.asOf,
-                hasCursor ? Optional.of(from.cursor) : Optional.empty(),
-                from.end(size) - size,
-                from.end(size));
+        new Lookup().list(PostingKind.REPLIES.key(post)).threadSlice(asOf, from.cursor, size);
     return from.ancestor < post ? lookup.command(post) : lookup;
   }
 
   /** Selects the posts of a page from the answer to {@link #ask}. */
   static ThreadSlice of(
-      long post, Position from, int size, LookupReply found, NavigableMap<Long, Post> posts) {
+      long post, Position from, LookupReply found, NavigableMap<Long, Post> posts) {
     List<Post> ancestors = new ArrayList<>();
     int bytes = 0;
     // Replies have higher indexes than the post, so all lower ones are its ancestors.
     for (Post ancestor : posts.headMap(post).values()) {
       if (ancestor.getIndex() > from.ancestor) {
         if (bytes >= PageSize.BYTES_MAX) {
-          Position next = new Position(ancestor.getIndex() - 1, 0, from.asOf, START);
+          Position next = new Position(ancestor.getIndex() - 1, START);
           return new ThreadSlice(ancestors, List.of(), Optional.of(next));
         }
         ancestors.add(ancestor);
         bytes += ancestor.getSerializedSize();
       }
     }
-    ThreadSlice below = replies(post, from, size, found, posts, PageSize.BYTES_MAX - bytes);
+    ThreadSlice below = replies(post, from, found, posts, PageSize.BYTES_MAX - bytes);
     return new ThreadSlice(ancestors, below.replies, below.next);
   }
 
   /** Selects only the replies. The page ends with the one that reaches {@code bytesMax}. */
   static ThreadSlice replies(
-      long post,
-      Position from,
-      int size,
-      LookupReply found,
-      NavigableMap<Long, Post> posts,
-      int bytesMax) {
-    List<Long> order = order(from, found);
+      long post, Position from, LookupReply found, NavigableMap<Long, Post> posts, int bytesMax) {
+    List<Long> order = found.getLists(0).getIndexesList();
     int bytes = 0;
     List<Post> replies = new ArrayList<>();
     int position = 0;
@@ -136,29 +104,14 @@ record ThreadSlice(List<Post> ancestors, List<Post> replies, Optional<Position> 
         break;
       }
     }
-    int count = from.reply + position;
+
     ThreadCursor cursor = position == 0 ? from.cursor : after(order.get(position - 1));
     boolean hasMore = position < order.size();
-    if (!found.hasThreadNext()) {
-      hasMore |= count == from.end(size);
-      cursor = count < COUNTED_MAX ? START : cursor;
-    } else if (!hasMore) {
+    if (!hasMore) {
       cursor = found.getThreadNext();
       hasMore = cursor.getIndex() != 0;
     }
     return new ThreadSlice(
-        List.of(),
-        replies,
-        hasMore ? Optional.of(new Position(post, count, from.asOf, cursor)) : Optional.empty());
-  }
-
-  /**
-   * Returns the indexes from a position on. Without a cursor, a replica also lists earlier ones.
-   */
-  private static List<Long> order(Position from, LookupReply found) {
-    List<Long> listed = found.getLists(0).getIndexesList();
-    return found.hasThreadNext()
-        ? listed
-        : listed.subList(Math.min(from.reply, listed.size()), listed.size());
+        List.of(), replies, hasMore ? Optional.of(new Position(post, cursor)) : Optional.empty());
   }
 }

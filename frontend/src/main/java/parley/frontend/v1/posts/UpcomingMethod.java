@@ -204,7 +204,7 @@ public record UpcomingMethod() {
         || poll.getEnded() && !sheet.getEvent().hasStartTime()) {
       return Optional.empty();
     }
-    List<SheetClaim> claims = SheetMapping.claims(results);
+    List<SheetClaim> claims = results.getOwnClaimsList();
     Entry.Builder entry =
         describe(post)
             .setEnded(poll.getEnded())

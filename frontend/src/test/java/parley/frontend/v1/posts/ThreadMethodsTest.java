@@ -3,15 +3,12 @@ package parley.frontend.v1.posts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.ParleyClient.failure;
 
-import com.google.common.base.Splitter;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
@@ -191,15 +188,11 @@ class ThreadMethodsTest {
         .containsExactly("below 1000", "below 1001");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"new new new", "old old old", "new old new", "old new old"})
-  void pagesOfAGivenSizeContinueAnywhereOnReplicasOfAnyRelease(String replicas) {
+  @Test
+  void pagesOfAGivenSizeContinueAnywhere() {
     List<List<String>> pages = new ArrayList<>();
     String token = "";
-    for (String replica : Splitter.on(' ').split(replicas)) {
-      store.alterLookups(
-          lookup ->
-              replica.equals("old") ? lookup.toBuilder().clearThreadCursor().build() : lookup);
+    for (int i = 0; i < 3; i++) {
       GetThreadResponse page =
           client.call(
               ParleyGrpc.getGetThreadMethod(),

@@ -18,7 +18,7 @@ import java.util.function.BinaryOperator;
  * @param history the cluster's identity, see {@link #historyName}
  * @param branch 0, unless the host's log has diverged from an earlier copy
  * @param slot the last slot of the log
- * @param hash of the log up to there; 0 from release 1.4
+ * @param hash of the log up to there; 0 in older copies
  * @param id of the backup or increment that ends there
  * @param origin the id from which the history was restored; 0 if unknown
  * @param timeMs the moment of that state, since 1970

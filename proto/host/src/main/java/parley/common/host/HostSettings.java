@@ -119,11 +119,6 @@ public record HostSettings(long backupEra, Map<Integer, Map<String, String>> byH
     return new HostSettings(!host.observes() && hasBackupFolder(own) ? era | 1 : era, next);
   }
 
-  /** Returns the settings of a host that tells only whether it makes backups. */
-  public static Map<String, String> ofOlderRelease(boolean makesBackups) {
-    return Map.of(FOLDER, makesBackups ? Settings.HIDDEN : "");
-  }
-
   /** Returns this state without the hosts that have left the cluster. */
   public HostSettings only(Collection<Integer> hosts) {
     Map<Integer, Map<String, String>> next = new HashMap<>(byHost);

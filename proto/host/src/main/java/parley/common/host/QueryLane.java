@@ -7,7 +7,6 @@ import parley.proto.store.ExpiredRequest;
 import parley.proto.store.FolloweesRequest;
 import parley.proto.store.GroupMembersRequest;
 import parley.proto.store.GroupsRequest;
-import parley.proto.store.HistoriesRequest;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.RecordsRequest;
@@ -41,10 +40,7 @@ public enum QueryLane {
   public static QueryLane of(Message request) {
     if (request instanceof HistoryRequest history) {
       return history.getWords().isEmpty() ? ofPage(history.getLimit()) : TEXT_SEARCH;
-    } else if (request instanceof HistoriesRequest batch) {
-      return batch.getRequestsList().stream().anyMatch(page -> of(page).isExpensive())
-          ? BULK
-          : ORDINARY;
+
     } else if (request instanceof LookupRequest lookup) {
       return lookup.getWithCommands()
           ? ofPage(Ints.max(lookup.getLimit(), lookup.getThreadEnd(), lookup.getSheet().getLimit()))

@@ -30,7 +30,7 @@ public record RestoreReceipt(BackupHeader header, boolean signedOut) {
   }
 
   /**
-   * Reads the receipt of a timeline folder. Empty if no release after 1.3 has restored it.
+   * Reads the receipt of a timeline folder. Empty if it has none.
    *
    * @throws IOException if the file is unreadable or corrupt
    */

@@ -11,7 +11,7 @@ final class DestinationFailure extends IOException {
 
   /**
    * The first that matches counts, because restic also reports a repository that it cannot read as
-   * missing or damaged. Release 0.14 has no exit statuses for these.
+   * missing or damaged. Older versions of restic have no exit statuses for these.
    */
   enum Reason {
     LOCKED(

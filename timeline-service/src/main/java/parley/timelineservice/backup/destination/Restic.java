@@ -98,7 +98,7 @@ final class Restic {
             server ->
                 command.add(
                     "--option=sftp.command=ssh %s %s -s sftp".formatted(SSH_OPTIONS, server)));
-    // Release 0.14 ignores the variable.
+    // Version 0.14 of restic ignores the variable.
     if (address.credentials().containsKey(DestinationAddress.AUTHORITY)) {
       command.add("--cacert=" + address.credentials().get(DestinationAddress.AUTHORITY));
     }
