@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.NotificationEntities;
-import parley.frontend.mastodon.entities.NotificationTypes;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.NotificationLookup;
 import parley.frontend.mastodon.request.PageLinks;
+import parley.frontend.notifications.NotificationKind;
 import parley.frontend.web.Response;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
@@ -92,9 +92,9 @@ final class NotificationEndpoints {
     }
     List<String> wanted = request.form().all("types");
     List<String> unwanted = request.form().all("exclude_types");
-    return NotificationTypes.KINDS.stream()
-        .filter(kind -> wanted.isEmpty() || wanted.contains(NotificationTypes.type(kind)))
-        .filter(kind -> !unwanted.contains(NotificationTypes.type(kind)))
+    return NotificationKind.IN_APPS.stream()
+        .filter(kind -> wanted.isEmpty() || wanted.contains(NotificationKind.mastodonType(kind)))
+        .filter(kind -> !unwanted.contains(NotificationKind.mastodonType(kind)))
         .toList();
   }
 
@@ -148,7 +148,7 @@ final class NotificationEndpoints {
   }
 
   static Response clear(AppRequest request) {
-    var all = NotificationLookup.question(request, NotificationTypes.KINDS);
+    var all = NotificationLookup.question(request, NotificationKind.IN_APPS);
     List<Notification> newest = source(request, all).read(1, "").items();
     return newest.isEmpty() ? Response.json(object()) : clear(request, newest.get(0).getIndex());
   }
@@ -167,7 +167,7 @@ final class NotificationEndpoints {
    */
   static Response dismiss(AppRequest request, long id, Notification.Kind... grouped) {
     ListNotificationsRequest.Builder upToIt =
-        NotificationLookup.question(request, NotificationTypes.KINDS)
+        NotificationLookup.question(request, NotificationKind.IN_APPS)
             .addAllGroupedKinds(List.of(grouped))
             .setRange(Range.newBuilder().setBefore(id + 1));
     List<Notification> found = ForwardPage.first(distinct(source(request, upToIt)), 2);

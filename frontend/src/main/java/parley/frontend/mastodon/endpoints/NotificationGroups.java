@@ -9,24 +9,22 @@ import parley.frontend.error.AppErrors;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.JsonText;
 import parley.frontend.mastodon.entities.NotificationEntities;
-import parley.frontend.mastodon.entities.NotificationTypes;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.Form;
 import parley.frontend.mastodon.request.ForwardPage;
 import parley.frontend.mastodon.request.NotificationLookup;
 import parley.frontend.mastodon.request.PageLinks;
+import parley.frontend.notifications.NotificationKind;
 import parley.frontend.web.Response;
 import parley.log.NoticeGroup;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.Notification;
-import parley.proto.v1.Notification.Kind;
 
 /**
  * Shows notifications in the second form of Mastodon's API, which has groups. See {@link
  * NoticeGroup}. Any other notification is a group of its own.
  */
 final class NotificationGroups {
-  private static final List<Kind> GROUPABLE = List.of(Kind.LIKED, Kind.BOOSTED, Kind.FOLLOWED);
 
   private NotificationGroups() {}
 
@@ -66,8 +64,9 @@ final class NotificationGroups {
     List<String> types = request.form().all("grouped_types");
     return NotificationLookup.question(request, NotificationEndpoints.kinds(request))
         .addAllGroupedKinds(
-            GROUPABLE.stream()
-                .filter(kind -> types.isEmpty() || types.contains(NotificationTypes.type(kind)))
+            NotificationKind.GROUPABLE.stream()
+                .filter(
+                    kind -> types.isEmpty() || types.contains(NotificationKind.mastodonType(kind)))
                 .toList());
   }
 
@@ -111,13 +110,15 @@ final class NotificationGroups {
   }
 
   private static ListNotificationsRequest.Builder members(AppRequest request) {
-    return NotificationLookup.question(request, GROUPABLE).setGroupKey(request.http().part("id"));
+    return NotificationLookup.question(request, NotificationKind.GROUPABLE)
+        .setGroupKey(request.http().part("id"));
   }
 
   /** Returns a page with exactly one notification. */
   private static ForwardPage<Notification> newestMember(AppRequest request) {
     ForwardPage<Notification> page =
-        NotificationEndpoints.source(request, members(request).addAllGroupedKinds(GROUPABLE))
+        NotificationEndpoints.source(
+                request, members(request).addAllGroupedKinds(NotificationKind.GROUPABLE))
             .read(1, "");
     if (page.items().isEmpty()) {
       throw AppErrors.notFound("no notification has the group key " + request.http().part("id"));

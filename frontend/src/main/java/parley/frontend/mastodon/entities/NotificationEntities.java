@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import parley.frontend.notifications.NotificationKind;
 import parley.log.NoticeGroup;
 import parley.log.PostingKind;
 import parley.proto.v1.Notification;
@@ -88,7 +89,7 @@ public record NotificationEntities(
                 "group_key",
                 groupKey(one),
                 "type",
-                NotificationTypes.type(one.getKind()),
+                NotificationKind.mastodonType(one.getKind()),
                 "created_at",
                 time(one.getTime()))
             .with("account", account(one));
@@ -128,7 +129,7 @@ public record NotificationEntities(
       List<User> sample = found.isEmpty() ? List.of(orDeleted(one.getUser())) : found;
       sample.forEach(user -> accounts.put(user.getId(), entities.accounts().account(user)));
       JsonObject group = group(one.hasSummary() ? one.getSummary() : alone(one));
-      group.addProperty("type", NotificationTypes.type(one.getKind()));
+      group.addProperty("type", NotificationKind.mastodonType(one.getKind()));
       group.add(
           "sample_account_ids", Json.array(Lists.transform(sample, user -> id(user.getId()))));
       long statusId = one.hasPost() ? one.getPost().getIndex() : one.getMessage().getIndex();

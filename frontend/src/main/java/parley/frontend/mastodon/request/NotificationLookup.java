@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.entities.NotificationEntities;
-import parley.frontend.mastodon.entities.NotificationTypes;
+import parley.frontend.notifications.NotificationKind;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.ListReportsRequest;
@@ -30,13 +30,19 @@ import parley.proto.v1.User;
 public final class NotificationLookup {
   public static final int PAGE_MAX = 80;
 
+  /** The kinds that apps get, for a request's known_kinds. */
+  public static final List<String> KNOWN_KINDS =
+      NotificationKind.IN_APPS.stream().map(Notification.Kind::name).toList();
+
   private NotificationLookup() {}
 
   /** Reads the newest notifications of a range, or its oldest. */
   public static CompletionStage<ListNotificationsResponse> readWithoutMessagesAsync(
       AppRequest request, Range range, int limit) {
     List<Notification.Kind> kinds =
-        NotificationTypes.KINDS.stream().filter(kind -> kind != Notification.Kind.MESSAGE).toList();
+        NotificationKind.IN_APPS.stream()
+            .filter(kind -> kind != Notification.Kind.MESSAGE)
+            .toList();
     return readAsync(request, question(request, kinds).setRange(range).setPageSize(limit).build());
   }
 
@@ -68,7 +74,7 @@ public final class NotificationLookup {
       AppRequest request, List<Notification.Kind> kinds) {
     return ListNotificationsRequest.newBuilder()
         .setUser(request.self())
-        .addAllKnownKinds(NotificationTypes.KNOWN_KINDS)
+        .addAllKnownKinds(KNOWN_KINDS)
         .setWithUsers(true)
         .setWithoutUnread(true)
         .setWithMessages(kinds.contains(Notification.Kind.MESSAGE))
@@ -118,7 +124,7 @@ public final class NotificationLookup {
                 new NotificationEntities(
                     entities,
                     Lists.transform(
-                        all, each -> NotificationTypes.explained(request.language(), each)),
+                        all, each -> NotificationKind.explainedForApps(request.language(), each)),
                     byIndex));
   }
 

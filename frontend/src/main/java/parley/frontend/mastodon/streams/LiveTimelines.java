@@ -23,7 +23,6 @@ import parley.frontend.mastodon.entities.Entities;
 import parley.frontend.mastodon.entities.Json;
 import parley.frontend.mastodon.entities.MessageEntities;
 import parley.frontend.mastodon.entities.NotificationEntities;
-import parley.frontend.mastodon.entities.NotificationTypes;
 import parley.frontend.mastodon.request.AppRequest;
 import parley.frontend.mastodon.request.GroupLookup;
 import parley.frontend.mastodon.request.NotificationLookup;
@@ -159,7 +158,7 @@ final class LiveTimelines {
             .setWithLists(true)
             .setWithHiddenGroups(true)
             .setWithInbox(true)
-            .addAllKnownKinds(NotificationTypes.KNOWN_KINDS)
+            .addAllKnownKinds(NotificationLookup.KNOWN_KINDS)
             .setWithFilters(true)
             .setWithEditedPosts(true)
             .setWithAnnouncements(true)

@@ -3,6 +3,7 @@ package parley.frontend.v1.notifications;
 import com.google.common.collect.Sets;
 import java.util.List;
 import java.util.Set;
+import parley.frontend.notifications.NotificationKind;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.Notification.Kind;
 import parley.proto.v1.WatchHomeTimelineRequest;
@@ -12,7 +13,7 @@ import parley.proto.v1.WatchHomeTimelineRequest;
  * were released with, so a new kind is never added to one.
  */
 public record KnownKinds(Set<Kind> kinds) {
-  static final KnownKinds ALL = new KnownKinds(NotificationKind.where(row -> true));
+  static final KnownKinds ALL = new KnownKinds(Set.copyOf(NotificationKind.where(row -> true)));
 
   private static final Set<Kind> WITH_TIMED_EVENTS = Set.of(Kind.POLL_CLOSED, Kind.SCHEDULE_FAILED);
   private static final Set<Kind> WITH_SHEETS =
@@ -47,10 +48,9 @@ public record KnownKinds(Set<Kind> kinds) {
 
   private static KnownKinds named(List<String> names) {
     return new KnownKinds(
-        NotificationKind.where(
-            row ->
-                row.audience() == NotificationKind.Audience.ALL
-                    || names.contains(row.kind().name())));
+        Set.copyOf(
+            NotificationKind.where(
+                row -> !row.is(NotificationKind.Trait.ON_REQUEST) || names.contains(row.name()))));
   }
 
   private KnownKinds plus(boolean flag, Set<Kind> more) {

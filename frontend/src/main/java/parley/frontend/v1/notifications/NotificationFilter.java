@@ -1,6 +1,7 @@
 package parley.frontend.v1.notifications;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
+import parley.frontend.notifications.NotificationKind;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.log.NoticeGroup;
@@ -22,7 +24,6 @@ import parley.proto.v1.Notification.Kind;
  * page.
  */
 final class NotificationFilter {
-  private static final List<Kind> GROUPABLE = List.of(Kind.LIKED, Kind.BOOSTED, Kind.FOLLOWED);
 
   /** What a client gets in place of a kind that it does not know. */
   private static final Map<Kind, Kind> FALLBACKS =
@@ -59,12 +60,12 @@ final class NotificationFilter {
     if (kinds.contains(Kind.KIND_UNSPECIFIED) || kinds.contains(Kind.UNRECOGNIZED)) {
       throw new InvalidInput(
           "kinds",
-          NotificationKind.ROWS.stream()
-              .map(row -> row.kind().name())
+          Arrays.stream(NotificationKind.values())
+              .map(NotificationKind::name)
               .sorted()
               .collect(Collectors.joining(", ", "the kinds can be ", "")));
     }
-    if (!GROUPABLE.containsAll(request.getGroupedKindsList())) {
+    if (!NotificationKind.GROUPABLE.containsAll(request.getGroupedKindsList())) {
       throw new InvalidInput(
           "grouped_kinds", "the grouped_kinds can be LIKED, BOOSTED and FOLLOWED");
     }
@@ -107,7 +108,7 @@ final class NotificationFilter {
   boolean matches(Posting posting) {
     NotificationKind row = row(posting);
     return wants(row.kind())
-        && !row.subject().isGone(posting)
+        && !NotificationMapping.isGone(row, posting)
         && (onlyGroup.isEmpty()
             || onlyGroup.equals(NoticeGroup.of(posting.command())) && !posting.user().equals(user));
   }

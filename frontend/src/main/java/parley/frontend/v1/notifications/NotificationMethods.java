@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.PendingCall;
+import parley.frontend.notifications.NotificationKind;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
@@ -60,7 +61,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
 
   /** The kinds that are mailed, and pushed to a phone that takes no others. */
   public static final Set<Kind> URGENT_KINDS =
-      NotificationKind.where(row -> row.urgency() == NotificationKind.Urgency.URGENT);
+      Set.copyOf(NotificationKind.where(row -> row.is(NotificationKind.Trait.URGENT)));
 
   private static final int FOR_PHONES_AT_ONCE = 99;
 
@@ -269,7 +270,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
       TalkNews.Page news) {
     NotificationKind row = filter.row(posting);
     Notification.Builder notification =
-        row.subject().describe(posting).setIndex(posting.index()).setKind(row.kind());
+        NotificationMapping.describe(row, posting).setIndex(posting.index()).setKind(row.kind());
     if (notification.getKind() == Kind.MESSAGE) {
       notification.setMessage(news.messages().get(posting.index()));
     }

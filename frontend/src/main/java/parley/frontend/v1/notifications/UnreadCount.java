@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.notifications.NotificationKind;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Query;
 import parley.frontend.v1.pages.AnnouncementReader;
@@ -64,9 +65,9 @@ public final class UnreadCount {
       if (row.kind() == Kind.WAITS) {
         return Optional.of(new Join(posting.group(), Kind.GROUP_REQUEST));
       }
-      return row.subject() == NotificationSubject.MEMBER
+      return row.subject() == NotificationKind.Subject.MEMBER
               && posting.deed().isNone()
-              && row.subject().describe(posting).getAbout().isEmpty()
+              && NotificationMapping.describe(row, posting).getAbout().isEmpty()
           ? Optional.of(new Join(posting.group(), row.kind()))
           : Optional.empty();
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import parley.frontend.notifications.NotificationSource;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Query;
 import parley.log.Command;
@@ -46,7 +47,8 @@ public final class PostingPage {
       Command command,
       Optional<Post> post,
       long root,
-      Source source) {
+      Source source)
+      implements NotificationSource.Entry {
     /** Creates an entry for {@link PostingPage#with}. */
     public static Posting other(long index, GroupRef group, Command command, Optional<Post> post) {
       return new Posting(index, Deed.NONE, group, command, post, index, Source.OTHERS);
@@ -55,6 +57,11 @@ public final class PostingPage {
     /** Returns the user who acts, or whom a deed concerns. */
     public String user() {
       return command.user();
+    }
+
+    @Override
+    public boolean isPostAlert() {
+      return source == Source.POST_ALERTS;
     }
 
     private int bytes() {

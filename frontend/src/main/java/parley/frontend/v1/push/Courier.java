@@ -11,6 +11,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Principal;
 import parley.frontend.call.Write;
 import parley.frontend.error.Requester;
+import parley.frontend.notifications.Ring;
 import parley.frontend.push.Answer;
 import parley.frontend.push.ClusterPushKey;
 import parley.frontend.push.Endpoint;

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import parley.frontend.call.PendingCall;
+import parley.frontend.notifications.Ring;
 import parley.frontend.push.PushRequest;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;

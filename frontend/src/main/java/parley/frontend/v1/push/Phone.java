@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import parley.common.Backoff;
+import parley.frontend.notifications.Ring;
 import parley.frontend.push.Answer;
 import parley.frontend.push.Subscription;
 import parley.frontend.replicas.PrivateAccount;

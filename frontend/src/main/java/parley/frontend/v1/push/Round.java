@@ -20,6 +20,7 @@ import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
 import parley.frontend.call.SecondFactorStatus;
 import parley.frontend.i18n.Language;
+import parley.frontend.notifications.Ring;
 import parley.frontend.push.PushClient;
 import parley.frontend.push.Subscription;
 import parley.frontend.replicas.PrivateAccount;

@@ -20,6 +20,7 @@ import parley.frontend.error.Requester;
 import parley.frontend.i18n.HealthText;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetText;
+import parley.frontend.notifications.Ring;
 import parley.frontend.push.PushMessage;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.notifications.NotificationMethods;

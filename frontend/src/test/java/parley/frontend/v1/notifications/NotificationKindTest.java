@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
+import parley.frontend.notifications.NotificationKind;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.log.GroupRef;
 import parley.log.SheetCommands.SheetWork;
@@ -68,7 +69,7 @@ class NotificationKindTest {
       names = {"KIND_UNSPECIFIED", "UNRECOGNIZED", "MESSAGE", "QUOTED"})
   void theWebUiAsksForEachKindAndWordsIt(Kind kind) throws IOException {
     assertThat(script("notification/view.js")).containsAnyOf("'" + kind + "'", " " + kind + ":");
-    if (NotificationKind.of(kind).audience() == NotificationKind.Audience.ON_REQUEST) {
+    if (NotificationKind.of(kind).is(NotificationKind.Trait.ON_REQUEST)) {
       assertThat(script("inbox.js")).contains("'" + kind + "'");
     }
   }

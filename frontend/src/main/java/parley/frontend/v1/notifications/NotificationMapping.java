@@ -2,6 +2,7 @@ package parley.frontend.v1.notifications;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import parley.frontend.notifications.NotificationKind;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.SheetMapping;
@@ -16,29 +17,12 @@ import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
 import parley.proto.v1.Report;
 
-/** What a notification is about. That decides which fields it has. */
-enum NotificationSubject {
-  /** The user who has acted, and a post if there is one. */
-  ACTOR,
-  /**
-   * A poll or a sheet, its author, and a manager who has acted. The notification ends with the
-   * post, and a reminder also when the event is moved or cancelled.
-   */
-  POLL,
-  /** A member of a group, and who has added that member. */
-  MEMBER,
-  REPORT,
-  REPORT_RESULT,
-  /** The rule that an unnamed administrator has applied. */
-  RULE,
-  /** The problems of the hosts. */
-  HEALTH,
-  /** A series, by its author and its group. */
-  SERIES,
-  NOTHING;
+/** Converts an entry into a notification, according to the subject of its kind. */
+final class NotificationMapping {
+  private NotificationMapping() {}
 
-  boolean isGone(Posting posting) {
-    return this == POLL
+  static boolean isGone(NotificationKind row, Posting posting) {
+    return row.subject() == NotificationKind.Subject.POLL
         && posting.post().map(post -> isObsolete(posting.command(), post)).orElse(true);
   }
 
@@ -73,10 +57,10 @@ enum NotificationSubject {
     return notification;
   }
 
-  /** Begins the notification for an entry of a kind with this subject. */
-  Notification.Builder describe(Posting posting) {
+  /** Begins the notification for an entry of the given kind. */
+  static Notification.Builder describe(NotificationKind row, Posting posting) {
     Notification.Builder notification = Notification.newBuilder().setGroup(posting.group().name());
-    return switch (this) {
+    return switch (row.subject()) {
       case ACTOR -> notification.setUser(posting.user());
       case POLL ->
           (posting.command() instanceof Step step

@@ -1,10 +1,8 @@
-package parley.frontend.v1.notifications;
+package parley.frontend.notifications;
 
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import parley.frontend.v1.pages.PostingPage;
-import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.PostingKind;
@@ -17,27 +15,38 @@ import parley.proto.v1.Post;
  * @param matches takes an entry and the notified user
  * @param list the user's list in which replicas keep them; empty if they are read from elsewhere
  */
-record NotificationSource(BiPredicate<Posting, String> matches, Optional<PostingKind> list) {
+public record NotificationSource(BiPredicate<Entry, String> matches, Optional<PostingKind> list) {
+  /** An entry among a user's notifications. */
+  public interface Entry {
+    long index();
+
+    Command command();
+
+    Optional<Post> post();
+
+    /** Returns whether it was read because the user wants alerts for its author's posts. */
+    boolean isPostAlert();
+  }
+
   static final NotificationSource QUOTE =
       new NotificationSource(
-          (posting, user) ->
-              posting.command() instanceof Command.Post post
+          (entry, user) ->
+              entry.command() instanceof Command.Post post
                   && More.decode(post.more()).onlyQuotes(user),
           Optional.of(PostingKind.QUOTE_NOTICES));
   static final NotificationSource POST_ALERT =
       new NotificationSource(
-          (posting, user) ->
-              posting.source() == PostingPage.Source.POST_ALERTS
-                  && posting.post().filter(post -> addresses(post, user)).isEmpty(),
+          (entry, user) ->
+              entry.isPostAlert() && entry.post().filter(post -> addresses(post, user)).isEmpty(),
           Optional.empty());
   static final NotificationSource REPLY =
       new NotificationSource(
-          (posting, user) ->
-              posting.post().filter(post -> post.getReplyToAuthor().equals(user)).isPresent(),
+          (entry, user) ->
+              entry.post().filter(post -> post.getReplyToAuthor().equals(user)).isPresent(),
           Optional.of(PostingKind.REPLY_NOTICES));
   static final NotificationSource ANY_POST =
       new NotificationSource(
-          (posting, user) -> posting.post().isPresent(), Optional.of(PostingKind.NOTICES));
+          (entry, user) -> entry.post().isPresent(), Optional.of(PostingKind.NOTICES));
 
   static NotificationSource command(Class<? extends Command> type) {
     return command(type, any -> true);
@@ -45,8 +54,7 @@ record NotificationSource(BiPredicate<Posting, String> matches, Optional<Posting
 
   static <C extends Command> NotificationSource command(Class<C> type, Predicate<C> test) {
     return new NotificationSource(
-        (posting, user) ->
-            type.isInstance(posting.command()) && test.test(type.cast(posting.command())),
+        (entry, user) -> type.isInstance(entry.command()) && test.test(type.cast(entry.command())),
         Optional.of(PostingKind.OTHER_NOTICES));
   }
 

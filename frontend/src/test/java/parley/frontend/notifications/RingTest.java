@@ -1,4 +1,4 @@
-package parley.frontend.v1.push;
+package parley.frontend.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
