@@ -27,7 +27,6 @@ for (const [failure, cause] of Object.entries({
   'a timeout': (_, browser) => browser.advance(8_000),
   'status 503': request => request.answer({}, 503),
   'status 429': request => request.answer({}, 429),
-  'an answer of an older release': request => request.answer({ error: 'there is nothing at /call' }, 404),
   'an unknown path': request => request.answer({ error: 'any wording', reason: 'UNKNOWN_PATH' }, 404),
   'an unknown field': request => request.answer({ error: 'any wording', reason: 'UNKNOWN_FIELD' }, 400),
 })) {
@@ -42,14 +41,6 @@ for (const [failure, cause] of Object.entries({
     assert.deepEqual(await result, { index: 7 });
   });
 }
-
-test('wording matters only if a host sends no reason', async () => {
-  const { Refused } = (await open()).net;
-  assert.equal(new Refused(403, { error: 'your account is suspended' }).reason, 'ACCOUNT_SUSPENDED');
-  assert.equal(new Refused(403, { error: 'sign in as suspended', reason: 'WRONG_USER' }).reason, 'WRONG_USER');
-  assert.equal(new Refused(400, { error: 'there is no field x' }).outdated, true);
-  assert.equal(new Refused(404, { error: 'there is nothing at 7', reason: 'POST_NOT_FOUND' }).outdated, false);
-});
 
 test('calls that fail together skip only one host', async () => {
   const { browser, net } = await open();
@@ -239,20 +230,6 @@ test('after two timeouts a stream waits longer to open, until it has had an even
   const next = browser.take();
   await browser.advance(8_000);
   assert.ok(next.signal.aborted);
-});
-
-test('a host that lacks only the newest option of a stream still gets the others', async () => {
-  const { browser, net } = await open();
-  const optional = { withFilters: true, fewerNotices: true, withSheets: true, knownKinds: ['A', 'B'] };
-  net.watch('/events', {}, { optional });
-  await settle();
-  const released = '?withFilters=true&fewerNotices=true';
-  const withSheets = `${released}&withSheets=true`;
-  for (const search of [`${withSheets}&knownKinds=A&knownKinds=B`, withSheets, released, '?withFilters=true', '']) {
-    const request = browser.take();
-    assert.equal(request.url.href, `${HOSTS[0]}/events${search}`);
-    await request.answer({ error: 'any wording', reason: 'UNKNOWN_FIELD' }, 400);
-  }
 });
 
 test('a deletion is not retried after its dialog has closed', async () => {

@@ -28,14 +28,6 @@ async function open() {
 /** @param {Element} element */
 const shown = element => [...element.querySelectorAll('.replies [data-post]')].map(post => Number(post.dataset.post));
 
-test('a thread opens at a host that knows no page size', async () => {
-  const { browser, view, answer } = await open();
-  await browser.requests.pop().answer({ error: 'there is no parameter pageSize' }, 400);
-  assert.equal(browser.requests.at(-1).url.search, '?viewer=ann');
-  await answer([reply(2)]);
-  assert.deepEqual(shown((await view).element), [2]);
-});
-
 test('deleted replies leave a thread with further pages, and replies beyond the polled page stay', async () => {
   const { browser, tab, tell, view, answer } = await open();
   await answer([reply(2), reply(50, 2), reply(3)]);

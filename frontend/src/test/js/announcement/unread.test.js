@@ -41,15 +41,6 @@ test('an announcement stays unread if the host refuses the receipt', async () =>
   assert.equal(unreadAnnouncements().length, 1);
 });
 
-test('the browser remembers what an older host cannot store', async () => {
-  const { browser, markRead, unreadAnnouncements } = await open({ posts: [POST] });
-  markRead(POST);
-  const request = browser.take();
-  assert.deepEqual(request.body, { announcement: '7' });
-  await request.answer({ error: 'there is no field announcement' }, 400);
-  assert.equal(unreadAnnouncements().length, 0);
-});
-
 test('own announcements and those read on another device are not unread', async () => {
   const posts = [{ index: '9', author: 'ann' }, { ...POST, index: '8' }, POST];
   const { unreadAnnouncements } = await open({ posts, dismissed: ['8'] });

@@ -60,7 +60,7 @@ test('where only staff post to everybody, members write to groups and reply, wha
   }
 });
 
-test('an older host sends no count', async () => {
+test('the audience has no number if the host sends none', async () => {
   const { audience } = await open({ memberCount: undefined }, []);
   assert.equal(audience.line.textContent, 'Only members can read this.');
 });

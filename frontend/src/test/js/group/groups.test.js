@@ -5,7 +5,6 @@ import { Browser, HOSTS, settle } from '../browser.js';
 const POST = { text: 'confidential', group: 'outbox' };
 const ADDRESS = '/v1/groups/outbox/posts';
 const CHOIR = { name: 'choir', role: 'GROUP_MEMBER' };
-const OLD_HOST = [{ error: 'there is nothing at /v1/groups' }, 404];
 
 /** Opens a tab, and returns the exports of these modules. @param {string[]} names */
 async function open(names, browser = new Browser()) {
@@ -33,13 +32,13 @@ test('a group post is stored under no key that a released tab sends', async () =
   assert.doesNotMatch(keys[0], /^parley\.(outbox\.|wish\.|private\..* outbox )/);
 });
 
-test('a group post waits for a host that knows groups', async () => {
+test('a group post waits for a host that knows its call', async () => {
   const { browser, send, unsent } = await open(['outbox.js']);
   send(POST);
   for (const host of HOSTS) {
     const request = browser.take();
     assert.equal(request.url.href, host + ADDRESS);
-    await request.answer(...OLD_HOST);
+    await request.answer({ reason: 'UNKNOWN_PATH' }, 404);
     await browser.advance(100);
   }
   assert.equal(unsent()[0].state, 'sending');
@@ -70,13 +69,6 @@ test('an unsent group post leaves the browser when its author signs out', async 
   assert.doesNotMatch(JSON.stringify(browser.stored), /confidential/);
 });
 
-test('an older host does not count as a lost connection', async () => {
-  const page = await open(['group/memberships.js']);
-  await learn(page, ...OLD_HOST);
-  assert.equal(page.isCut(), false);
-  await page.browser.assertSilent(50_000);
-});
-
 test('a user without a password is never asked about', async () => {
   const { browser, setSession } = await open(['group/memberships.js']);
   setSession('bob');
@@ -104,27 +96,16 @@ test('a burst of posts costs one request for the unread counts', async () => {
   await browser.assertSilent(50_000);
 });
 
-test('the stream works at an older host, and resumes with groups once the reader has one', async () => {
-  const page = await open(['inbox.js', 'group/memberships.js']);
-  const { browser } = page;
-  page.listen('5');
+test('the stream asks every host for groups, also before the reader has one', async () => {
+  const { browser, listen } = await open(['inbox.js']);
+  listen('5');
   await settle();
   await browser.take().fail();
   await browser.advance(100);
-  await browser.take().answer({ error: 'there is no parameter knownKinds' }, 400);
-  await browser.take().answer({ error: 'there is no parameter withSheets' }, 400);
-  await browser.take().answer({ error: 'there is no parameter fewerNotices' }, 400);
-  await browser.take().answer({ error: 'there is no parameter withFilters' }, 400);
-  const plain = browser.take();
-  assert.deepEqual([plain.url.origin, plain.headers['Parley-Features']], [HOSTS[1], undefined]);
-  assert.doesNotMatch(plain.url.search, /Groups|Filters|Alerts/);
-  await plain.emit('id: 9\ndata: {}\n\n');
-
-  await learn(page, { groups: [CHOIR] });
   const { url, headers } = browser.take();
   assert.deepEqual(
-    [url.searchParams.get('cursor'), url.searchParams.get('withHiddenGroups'), headers['Parley-Features']],
-    ['9', 'true', 'groups'],
+    [url.origin, url.searchParams.get('cursor'), url.searchParams.get('withHiddenGroups'), headers['Parley-Features']],
+    [HOSTS[1], '5', 'true', 'groups'],
   );
 });
 
@@ -136,38 +117,6 @@ test('the warning before deleting an account gets the groups that have no other 
   await browser.take().answer({ groups });
   assert.equal((await found).map(group => group.name).join(), 'class5b');
 });
-
-for (const hasJustLeft of [true, false]) {
-  test(`another host gets the groups header after the reader ${hasJustLeft ? 'left' : 'viewed'} a group`, async () => {
-    const page = await open(['group/memberships.js']);
-    const { browser } = page;
-    if (hasJustLeft) {
-      await learn(page, { groups: [CHOIR] });
-    } else {
-      page.noteGroup();
-    }
-    await learn(page, { groups: [] });
-    page.call('DELETE', '/v1/users/ann/posts/7');
-    await browser.take().fail();
-    await browser.advance(100);
-    const { url, headers } = browser.take();
-    assert.deepEqual([url.origin, headers['Parley-Features']], [HOSTS[1], 'groups']);
-  });
-}
-
-for (const [version, header] of [['0.4-SNAPSHOT', 'groups'], ['0.1.0-SNAPSHOT']]) {
-  test(`a reader without groups sends the header ${header} to a host of release ${version}`, async () => {
-    const page = await open(['group/memberships.js']);
-    const { browser } = page;
-    page.cluster();
-    await browser.take().answer({ hosts: [{ version: '0.5' }, { version }] });
-    page.call('POST', '/v1/users/ann/posts');
-    await browser.take().fail();
-    await browser.advance(100);
-    const { url, headers } = browser.take();
-    assert.deepEqual([url.origin, headers['Parley-Features']], [HOSTS[1], header]);
-  });
-}
 
 test('twelve groups of a member differ in colour', async () => {
   const page = await open(['group/memberships.js']);

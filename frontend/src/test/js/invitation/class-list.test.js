@@ -1,19 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Browser } from '../browser.js';
+import { allowFiles } from '../my-data/files.js';
 
 const tab = new Browser().open();
-/** Unless it streams, Node 20 decodes Windows-1252 as Latin-1. */
-class BrowserDecoder extends TextDecoder {
-  decode(bytes) {
-    return super.decode(bytes, { stream: true }) + super.decode();
-  }
-}
-Object.assign(tab.window, { TextDecoder: BrowserDecoder, TextEncoder });
+allowFiles(tab);
 const { inBatches, readClassList } = await tab.load('invitation/class-list.js');
-const { readDecodings } = await tab.load('my-data/csv.js');
-const { garbledWords } = await tab.load('my-data/encoding.js');
-const readText = async file => (await readDecodings(file))[0].text;
+const { readText } = await tab.load('my-data/csv.js');
 
 const GROUPS = [{ name: '2031b', displayName: 'Klasse 4b' }, { name: 'choir' }];
 const read = (text, groups = GROUPS, answers = {}) => readClassList(text, groups, ['en', 'de', 'tr', 'ar'], answers);
@@ -101,30 +94,19 @@ test('fills the gaps of merged cells only on request', () => {
   assert.ok(!read(CLEAN).hasGaps);
 });
 
-for (const [name, encoding, bytes] of [
-  ['Jörg Müller', 'macintosh', 'J\x9arg M\x9fller'],
-  ['Jörg', 'macintosh', 'J\x9arg'],
-  ['José Muñoz', 'macintosh', 'Jos\x8e Mu\x96oz'],
-  ['María', 'macintosh', 'Mar\x92a'],
-  ['Jörg Müller', 'ibm850', 'J\x94rg M\x81ller'],
-  ['Hélène François', 'ibm850', 'H\x82l\x8ane Fran\x87ois'],
-  ['Özdemir Weiß', 'ibm850', '\x99zdemir Wei\xe1'],
-  ['Miloš Šimon O’Neil', 'windows-1252', 'Milo\x9a \x8aimon O\x92Neil'],
-  ['Zoë d’Arc, Nº 3 “Süß”', 'windows-1252', 'Zo\xeb d\x92Arc, N\xba 3 \x93S\xfc\xdf\x94'],
+for (const [name, bytes = name] of [
+  ['José Muñoz'],
+  ['Hélène François'],
+  ['Þórður Søren Åberg'],
+  ['Miloš Šimon O’Neil', 'Milo\x9a \x8aimon O\x92Neil'],
+  ['Zoë d’Arc, Nº 3 “Süß”', 'Zo\xeb d\x92Arc, N\xba 3 \x93S\xfc\xdf\x94'],
 ]) {
-  test(`finds ${name} in ${encoding}`, async () => {
-    const [best] = await readDecodings(new Blob([Buffer.from(`${bytes};jo@a.test`, 'latin1')]));
-    assert.deepEqual({ ...best }, { encoding, text: `${name};jo@a.test`, isUsual: encoding === 'windows-1252' });
+  test(`reads ${name} in Windows-1252 and in UTF-8`, async () => {
+    for (const encoded of [Buffer.from(bytes, 'latin1'), name]) {
+      assert.equal(await readText(new Blob(['jo@a.test;', encoded])), `jo@a.test;${name}`);
+    }
   });
 }
-
-test('recognizes garbled names in pasted text, and accepts real ones', () => {
-  assert.equal(garbledWords('Jšrg MŸller;JÃ¶rg;Mar’a;M\ufffdller').length, 5);
-  assert.equal(
-    garbledWords('Küçük Çağrı;ÖZGÜR;Anna\xa0von Berg;ليلى، حداد;Nguyễn;Łódź;Иван;李Li;Mia’s;Jo😀').join(),
-    '',
-  );
-});
 
 test('reads the recipients of a mail program', () => {
   for (const text of [

@@ -6,8 +6,8 @@ import { readFileSync } from 'node:fs';
 import { Browser, settle } from '../browser.js';
 import { OpenHome } from './open-home.js';
 
-/** Finds the data of events as tabs of releases 1.3 and 1.4 do. @param {Buffer} piece */
-const dataOfReleasedTabs = piece => [...String(piece).matchAll(/^data: ?(.*)$/gm)].map(([, data]) => data);
+/** Finds the data of events as a client does that splits at every Unicode line break. @param {Buffer} piece */
+const dataByLines = piece => [...String(piece).matchAll(/^data: ?(.*)$/gm)].map(([, data]) => data);
 
 const parsed = [];
 const plain = new Browser();
@@ -29,7 +29,7 @@ for (const line of readFileSync(process.argv[2], 'ascii').trim().split('\n')) {
   await home.receive(...parts);
   const result = {
     parsed: parsed.splice(0),
-    parsedByReleasedTabs: dataOfReleasedTabs(piece),
+    parsedByLines: dataByLines(piece),
     newestText: home.texts[0],
     errors: home.errors.splice(0).map(error => error.stack),
     connections: home.streams.length,

@@ -49,7 +49,7 @@ function post(index, text, more = {}) {
 }
 
 for (const [kind, [awkward, shown, errors]] of Object.entries({
-  'a post with a line separator from a host of release 1.4': [post(41, 'one\u2028two'), ['one\ntwo'], 0],
+  'a post with an unescaped line separator': [post(41, 'one\u2028two'), ['one\ntwo'], 0],
   'a post that is not JSON': [event(41, 'post', '{"post":{"te'), [PLACEHOLDER], 1],
   'a post that cannot be drawn': [post(41, 'when?', { createTime: 'never' }), [PLACEHOLDER], 1],
   'an event that its handler fails on': [event(41, 'removed', 'null'), [], 1],

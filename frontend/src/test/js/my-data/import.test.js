@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Browser, settle } from '../browser.js';
+import { allowFiles } from './files.js';
 
 async function open(module) {
   const browser = new Browser();
   const tab = browser.open();
-  tab.window.TextDecoder = TextDecoder;
+  allowFiles(tab);
   return { browser, ...(await tab.load(`my-data/${module}.js`)) };
 }
 
@@ -24,7 +25,6 @@ for (const [form, content] of Object.entries({
   'with CR': LISTS.replaceAll('\n', '\r'),
   'in UTF-16 with tabs': utf16('\ufeffChöre, 3b\tbob@old.test\r\nTee\teve@old.test'),
   'in big-endian UTF-16': utf16(`\ufeff${LISTS}`).swap16(),
-  'in UTF-16 without a BOM': utf16(LISTS),
   'in Windows-1252 with semicolons': Buffer.from('sep=;\nChöre, 3b;bob@old.test;\n;;\nTee;eve@old.test;', 'latin1'),
   'with a title and swapped columns': 'Lists\n\nACCOUNT ADDRESS;List name\nbob;Chöre, 3b\neve;Tee',
   'typed by hand': ' "Chöre, 3b" , \u200e@bob \nTee, https://old.test/@eve'.normalize('NFD'),
@@ -88,19 +88,11 @@ test('takes neither the names of people nor options for titles', async () => {
   }
 });
 
-test('chooses the fallback encoding by the language of the reader', async () => {
-  const tab = new Browser().open();
-  tab.window.TextDecoder = TextDecoder;
-  tab.window.navigator.language = 'tr-TR';
-  const turkish = await tab.load('my-data/csv.js');
-  const [{ cells }] = await turkish.readCsv(new Blob([Buffer.from('S\xfdn\xfdf;bob@x', 'latin1')]));
-  assert.equal(cells[0], 'Sınıf');
-});
-
-test('refuses empty, binary and oversized files with the cause', async () => {
+test('refuses empty, binary, damaged and oversized files with the cause', async () => {
   await assert.rejects(read(''), /no accounts/);
   await assert.rejects(read('Account address\n'), /no accounts/);
   await assert.rejects(read('PK\x03\x04\x14\0'), /Unpack a ZIP/);
+  await assert.rejects(read(utf16('\ufeffJ\ud800rg,bob@x')), /characters that can’t be read/);
   await assert.rejects(read('x'.repeat(3 << 20)), /2 MB/);
   await assert.rejects(read('x\n'.repeat(10_002)), /10,000 rows/);
 });

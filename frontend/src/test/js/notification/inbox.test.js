@@ -15,7 +15,7 @@ test('joins that share a line count once, if the host reports them', async () =>
   assert.equal(page.inbox.unread, 30);
 });
 
-test('a stream that has had an inbox keeps it when it resumes, also at a host of release 1.4', async () => {
+test('a stream that has had an inbox keeps it when it resumes', async () => {
   const browser = new Browser();
   const page = await browser.open().load('inbox.js');
   page.listen();
@@ -28,8 +28,5 @@ test('a stream that has had an inbox keeps it when it resumes, also at a host of
 
   const second = browser.take();
   assert.equal(second.url.searchParams.get('keepsInbox'), 'true');
-  await second.answer({ error: 'there is no parameter keepsInbox' }, 400);
-  const { searchParams } = browser.take().url;
-  assert.deepEqual([searchParams.get('keepsInbox'), searchParams.get('withSheets')], [null, 'true']);
   assert.equal(page.inbox.unread, 3);
 });

@@ -5,12 +5,12 @@ import { Browser, settle } from '../browser.js';
 const POST = { index: '7', author: 'bob' };
 
 /** Opens a tab that knows the community. */
-async function open(community = { messages: 'ALLOWED' }) {
+async function open() {
   const browser = new Browser();
   const tab = browser.open();
   const rules = await tab.load('policy/rules.js');
   (await tab.load('community.js')).communityKnown();
-  await browser.take().answer({ standing: 'MEMBER', ...community });
+  await browser.take().answer({ standing: 'MEMBER' });
   const { document } = tab.window;
   const article = document.createElement('article');
   /** @param {object} post @param {boolean} [hasDraft] */
@@ -53,12 +53,6 @@ test('a draft, or a reply to a reply, opens at once and then shows the refusal',
     await browser.take().answer({ policy: 'NOBODY' });
     assert.match(article.textContent, /Only the thread’s author/);
   }
-});
-
-test('older hosts are not asked for a rule', async () => {
-  const { browser, article, reply } = await open({});
-  await reply({ replyTo: '5' });
-  assert.deepEqual([article.children.length, browser.requests], [1, []]);
 });
 
 test('a live post for followers’ quotes is read again before it is quoted', async () => {

@@ -39,7 +39,7 @@ for (const [entry, expected] of [
   ],
   [{ action: 'RESTORE' }, 'The community was restored to an earlier state.'],
   [{ action: 'SIGN_OUT_EVERYBODY' }, 'ann signed everyone out'],
-  [{ text: 'used an older host', rule: 2 }, 'ann used an older host / Rule 2'],
+  [{ text: 'did something new', rule: 2 }, 'ann did something new / Rule 2'],
 ]) {
   test(`the audit log says: ${expected}`, async () => {
     const { auditRow } = await new Browser().open().load('report/audit.js');

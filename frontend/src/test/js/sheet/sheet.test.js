@@ -14,7 +14,7 @@ const answered = (choice, ownAnswer) => ({
   ...OPEN,
   voterCount: 1,
   ownChoices: [choice],
-  sheet: { ...SHEET, ownAnswer },
+  sheet: { ...SHEET, ownAnswer, ownPeople: [{ choices: [choice] }] },
 });
 
 async function open(poll) {
@@ -255,11 +255,11 @@ test('only a text that a spreadsheet would run or change gets an apostrophe', as
 
 const withSheet = (poll, sheet) => ({ ...poll, sheet: { ...poll.sheet, ...sheet } });
 
-test('the tools follow the rights, the hosts and the thread', async () => {
-  const manager = { correctable: true, organizes: true };
+test('the tools follow the rights and the thread', async () => {
+  const manager = { organizes: true };
   for (const [sheet, post, expected] of [
-    [{ correctable: true }, {}, ''],
-    [{}, { author: 'ann' }, 'names unanswered change-event end-sheet use-again'],
+    [{}, {}, ''],
+    [{}, { author: 'ann' }, 'names unanswered correct-sheet end-sheet cancel-sheet use-again'],
     [manager, {}, 'remind-unnamed correct-sheet end-sheet cancel-sheet use-again'],
     [{ ...manager, managesAnswers: true }, {}, 'names unanswered correct-sheet end-sheet cancel-sheet use-again'],
     [
@@ -296,7 +296,9 @@ test('a quiet sheet follows a manager’s change, and marks what is newer than t
 });
 
 test('after the end, a reader can give up one of two choices, and take no other', async () => {
-  const { state } = await open(withSheet({ ...OPEN, ended: true, ownChoices: [0, 1] }, { mayWithdraw: true }));
+  const { state } = await open(
+    withSheet({ ...OPEN, ended: true, ownChoices: [0, 1] }, { mayWithdraw: true, ownPeople: [{ choices: [0, 1] }] }),
+  );
   state.selected = [1];
   assert.deepEqual([...state.selected], [1]);
   state.selected = [1, 2];
@@ -310,7 +312,10 @@ test('after the end, a reader can change Yes to No, but not back', async () => {
     [1, []],
   ]) {
     const { state } = await open(
-      withSheet({ ...OPEN, options, ended: true, ownChoices: [held] }, { mayWithdraw: true }),
+      withSheet(
+        { ...OPEN, options, ended: true, ownChoices: [held] },
+        { mayWithdraw: true, ownPeople: [{ choices: [held] }] },
+      ),
     );
     assert.deepEqual(
       [0, 1, 2].filter(position => state.mayToggle(position)),
@@ -360,7 +365,7 @@ test('a sheet that is used again keeps its audience, and its hour in summer time
 });
 
 test('a correction sends only what differs, and keeps another organizer’s changes after a conflict', async () => {
-  const poll = withSheet(OPEN, { correctable: true, organizes: true });
+  const poll = withSheet(OPEN, { organizes: true });
   const { browser, tab, form } = await show(poll);
   const { document } = tab.window;
   const create = document.createElement.bind(document);

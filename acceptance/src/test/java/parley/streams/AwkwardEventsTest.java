@@ -58,7 +58,7 @@ class AwkwardEventsTest {
   /** A line of {@code read-stream.js}. */
   private record PageResult(
       List<String> parsed,
-      List<String> parsedByReleasedTabs,
+      List<String> parsedByLines,
       String newestText,
       List<String> errors,
       int connections) {}
@@ -102,7 +102,7 @@ class AwkwardEventsTest {
     for (int i = 0; i < CASES.size(); i++) {
       Case sent = CASES.get(i);
       PageResult page = new Gson().fromJson(lines.get(i), PageResult.class);
-      for (List<String> data : List.of(page.parsed, page.parsedByReleasedTabs)) {
+      for (List<String> data : List.of(page.parsed, page.parsedByLines)) {
         softly
             .assertThat(parse(data).equals(List.of(sent.event(), sent.next())))
             .as("%s is unchanged", sent.field())

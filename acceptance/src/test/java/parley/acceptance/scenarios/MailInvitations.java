@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +40,7 @@ interface MailInvitations extends School {
         office.call("POST", "/v1/groups", "{'group': '2031b', 'displayName': 'Klasse 4b'}");
         importList(office, parent.username(), "Jörg Berg", "windows-1252", folder);
       } else {
-        importList(office, parent.username(), "ليلى حداد", "windows-1256", folder);
+        importList(office, parent.username(), "ليلى حداد", "UTF-8", folder);
       }
       join(office, parent);
       resolveDoubts(office, parent, folder);
@@ -108,24 +109,23 @@ interface MailInvitations extends School {
     office.has("[data-status=MEMBER]");
   }
 
-  /** Previews a list from a Mac with two class columns, merged cells and a former member. */
+  /** Previews a list in UTF-16 with two class columns, merged cells and a former member. */
   private void resolveDoubts(Phone office, Phone parent, Path folder) throws Exception {
     String standing = "/v1/users/" + parent.username() + "/standing";
     operate("PUT", standing, "{'standing': 'SUSPENDED', 'membershipEnded': true}");
-    Path file = folder.resolve("mac.csv");
+    Path file = folder.resolve("doubts.csv");
     String list =
         """
         Name;Email;Class;Previous class;Class teacher;Home language
         Jörg Müller;%s@example.org;Klasse 4b;3b;Weber;
         Ola Nowak;ola@example.org;;;Weber;Polish
         """;
-    Files.writeString(file, list.formatted(parent.username()), Charset.forName("x-MacRoman"));
+    Files.writeString(file, list.formatted(parent.username()), StandardCharsets.UTF_16);
     office.load("/community?show=links").act("invite-by-mail");
     office.reader().await("[name=classList]").sendKeys(file.toString());
-    office.shows("[name=encoding]", "Jörg Müller (macintosh)").check("mail-encoding");
+    office.until("document.querySelector('[name=invitees]').value.includes('Jörg Müller')");
     office
         .tap("dialog .primary")
-        .shows("[data-encoding]", "Jörg Müller")
         .shows("dialog .caution", "Class teacher")
         .tap("dialog:has(.invitees) .primary")
         .says("[data-question] + .problem", "Choose the columns with the groups first.")

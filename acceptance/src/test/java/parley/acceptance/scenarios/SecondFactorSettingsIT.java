@@ -205,15 +205,9 @@ class SecondFactorSettingsIT extends SingleHost {
   }
 
   @Test
-  void pageExplainsUpgradeAndRestore() throws Exception {
+  void pageExplainsRestore() throws Exception {
     Phone dan = member("dan");
-    for (String reason : List.of("UNKNOWN_PATH", "UPGRADE_PENDING")) {
-      openWithResponse(dan, 400, "{'reason': '%s'}".formatted(reason))
-          .shows("section", "until the server’s update is complete")
-          .has("[name=newPassword]")
-          .has("[data-token]");
-    }
-    openWithResponse(dan, 200, "{'enabled': true, 'authenticator': 'LOST_IN_RESTORE'}")
+    openWithResponse(dan, "{'enabled': true, 'authenticator': 'LOST_IN_RESTORE'}")
         .shows("[data-factor=authenticator]", "restored from a backup")
         .has("[data-action=set-up-authenticator]")
         .shows("[data-factor=recovery-codes]", "0 codes left")
@@ -221,17 +215,16 @@ class SecondFactorSettingsIT extends SingleHost {
   }
 
   /** Opens the page, and answers its GetSecondFactors in place of the host. */
-  private static Phone openWithResponse(Phone phone, int status, String json) {
+  private static Phone openWithResponse(Phone phone, String json) {
     phone
         .reader()
         .run(
             """
-            const [status, json] = arguments;
+            const [json] = arguments;
             const send = fetch;
             window.fetch = async (url, options) =>
-              String(url).endsWith('/second-factors') ? new Response(json, { status }) : send(url, options);
+              String(url).endsWith('/second-factors') ? new Response(json) : send(url, options);
             """,
-            status,
             json.replace('\'', '"'));
     return phone.open("/settings").has(".settings-index").open(SECURITY);
   }

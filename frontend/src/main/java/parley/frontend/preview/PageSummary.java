@@ -3,14 +3,16 @@ package parley.frontend.preview;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.ListMultimap;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.hc.core5.http.ContentType;
+import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
 import org.jsoup.parser.StreamParser;
@@ -33,6 +35,12 @@ record PageSummary(String title, String description, List<WebUrl> pictures) {
 
   /** Of one name. Each candidate for the picture costs the parsing of a URL. */
   private static final int VALUES_MAX = PICTURES_MAX;
+
+  /** jsoup looks no further for a charset. It parses these bytes without the limits above. */
+  private static final int CHARSET_BYTES_MAX = 5 << 10;
+
+  /** Stands for bytes that the charset cannot decode. */
+  private static final String MALFORMED = "\uFFFD";
 
   private static final String[] TITLES = {"og:title", "twitter:title", "<title>"};
   private static final String[] DESCRIPTIONS = {
@@ -57,17 +65,13 @@ record PageSummary(String title, String description, List<WebUrl> pictures) {
   /**
    * Parses an HTML page, which may be truncated.
    *
-   * @throws IOException if the page asks for a password, or its charset cannot be decoded
+   * @throws IOException if the page asks for a password, or its title cannot be decoded
    */
   static PageSummary of(WebUrl url, byte[] page, String contentType) throws IOException {
-    PageCharset decoded = PageCharset.of(page);
-    Tags tags = Tags.of(decoded.asUtf8());
-    Optional<Charset> other =
-        decoded.other(
-            Stream.concat(Stream.of(contentType), tags.all("<charset>", "content-type")).toList(),
-            List.of(tags.text(TITLES), tags.text(DESCRIPTIONS)));
-    if (other.isPresent()) {
-      tags = Tags.of(new String(page, other.get()));
+    Charset charset = charset(page, contentType);
+    Tags tags = Tags.of(new String(page, charset));
+    if (tags.text(TITLES).contains(MALFORMED)) {
+      throw new IOException("cannot decode the page's title as " + charset);
     }
     if (tags.values().containsKey("<password>")) {
       throw new IOException("the page asks for a password");
@@ -81,6 +85,13 @@ record PageSummary(String title, String description, List<WebUrl> pictures) {
             .distinct()
             .limit(PICTURES_MAX)
             .toList());
+  }
+
+  /** Lets jsoup choose by the byte order mark, the header and the meta tags. */
+  private static Charset charset(byte[] page, String contentType) throws IOException {
+    Charset declared = ContentType.parseLenient(contentType).getCharset();
+    String name = declared == null ? null : declared.name();
+    return Jsoup.parse(new ByteArrayInputStream(page, 0, CHARSET_BYTES_MAX), name, "").charset();
   }
 
   /** The values of meta tags by their names, and of other elements by names in angle brackets. */
@@ -105,10 +116,8 @@ record PageSummary(String title, String description, List<WebUrl> pictures) {
         put("<base>", element.attr("href"));
       } else if (element.nameIs("input") && element.attr("type").equalsIgnoreCase("password")) {
         put("<password>", "");
-      } else if (element.nameIs("meta") && element.hasAttr("charset")) {
-        put("<charset>", "charset=" + element.attr("charset"));
       } else if (element.nameIs("meta") && !element.attr("content").isBlank()) {
-        Stream.of("property", "name", "http-equiv")
+        Stream.of("property", "name")
             .map(attribute -> element.attr(attribute).toLowerCase(Locale.ROOT))
             .filter(name -> !name.startsWith("<"))
             .forEach(name -> put(name, element.attr("content")));
@@ -125,17 +134,17 @@ record PageSummary(String title, String description, List<WebUrl> pictures) {
       return Stream.of(names).flatMap(name -> values.get(name).stream());
     }
 
-    /** Returns the first value that shows anything, or may do so in another charset. */
+    /** Returns the first value that shows anything, or cannot be decoded. */
     String text(String... names) {
       return all(names)
-          .filter(text -> text.contains(PageCharset.MALFORMED) || !clean(text).isEmpty())
+          .filter(text -> text.contains(MALFORMED) || !clean(text).isEmpty())
           .findFirst()
           .orElse("");
     }
   }
 
   private static String clean(String text) {
-    String visible = INVISIBLE.matcher(text).replaceAll("").replace(PageCharset.MALFORMED, "");
+    String visible = INVISIBLE.matcher(text).replaceAll("").replace(MALFORMED, "");
     return STACKED_MARKS.matcher(SPACES.matcher(visible).replaceAll(" ")).replaceAll("$1").strip();
   }
 

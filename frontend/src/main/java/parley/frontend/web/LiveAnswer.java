@@ -88,8 +88,8 @@ final class LiveAnswer implements Response.Outlet {
   }
 
   /**
-   * Escapes the line breaks that JSON allows in a string. Many clients split a stream at them, such
-   * as the web UI up to release 1.4. A user's text is always inside such a string.
+   * Escapes the line breaks that JSON allows in a string. Many clients split a stream at them. A
+   * user's text is always inside such a string.
    */
   private static String escapeLineBreaks(String text) {
     return text.replace("\u0085", "\\u0085")

@@ -26,6 +26,7 @@ final class StaticFiles {
       Map.of(
           "html", "text/html; charset=utf-8",
           "js", "text/javascript; charset=utf-8",
+          "mjs", "text/javascript; charset=utf-8",
           "css", "text/css; charset=utf-8",
           "svg", "image/svg+xml",
           "png", "image/png",
@@ -191,8 +192,8 @@ final class StaticFiles {
       return ASSETS.get().find(name).or(() -> catalogue(name)).orElse(null);
     }
     if (ASSETS.get().loadsOnDemand(path)) {
-      // Only an open page of release 0.4 requests a view outside the folder. A 404 makes it reload
-      // instead of mixing two versions.
+      // Only a tab without a versioned folder requests a view here. A 404 makes it reload instead
+      // of mixing two versions.
       return null;
     }
     return WebSources.find(path)

@@ -1,5 +1,5 @@
 /** Lets administrators change the community. It asks first where a change locks people out, or publishes posts. */
-import { community, isClosed, knowsCalendars, knowsPolicies, learnCommunity } from './community.js';
+import { community, isClosed, learnCommunity } from './community.js';
 import { ask, changesOf, choice, field, form, h, say } from './dom.js';
 import { requirementSection } from './factors/administration.js';
 import { rich, t } from './i18n/translate.js';
@@ -244,14 +244,14 @@ export function settingsPart() {
       'div',
       { class: 'settings' },
       section('admission', t('Readers and members'), admission()),
-      staff.fields.length > 0 && section('staff', t('Staff'), form(staff.fields, t('Save'), saveStaff)),
-      knowsPolicies() && section('messages', t('Messages'), messages()),
-      knowsCalendars() && section('calendars', t('Calendar'), calendars()),
+      section('staff', t('Staff'), form(staff.fields, t('Save'), saveStaff)),
+      section('messages', t('Messages'), messages()),
+      section('calendars', t('Calendar'), calendars()),
       requirementSection(save),
       section('description', t('Description'), description()),
-      knowsPolicies() && section('logo', t('Logo'), logoSettings()),
+      section('logo', t('Logo'), logoSettings()),
       section('rules', t('Rules'), rules()),
-      knowsPolicies() && section('notices', t('Privacy and legal notices'), noticeSettings()),
+      section('notices', t('Privacy and legal notices'), noticeSettings()),
       retentionSection(),
     ),
   };

@@ -20,12 +20,6 @@ export const isClosed = () => community.readers === 'MEMBERS';
 
 export const administers = () => community.standing === 'ADMINISTRATOR';
 
-/** Returns whether all hosts know the rules for replies, quotes and messages, the logo and the notices. */
-export const knowsPolicies = () => Boolean(community.messages);
-
-/** Returns whether all hosts know Upcoming and calendar addresses. */
-export const knowsCalendars = () => 'calendarsOff' in community;
-
 /** Whether this connection may carry passwords. The host has written that into the page. */
 export const takesPasswords = document.documentElement.dataset.takesPasswords === 'true';
 

@@ -27,9 +27,9 @@ const RIGHT_TO_LEFT_REPLY = /^(@[\w.-]+\s+)+\P{L}*[\p{sc=Arabic}\p{sc=Hebrew}]/u
 let forms = 0;
 
 /**
- * Returns where a form stores its draft. A draft for a group or for followers has a private key of its own, so that a tab
- * of an older release never offers it as a public post. The form in which the writer chooses the audience has all keys,
- * and uses one at a time.
+ * Returns where a form stores its draft. A draft for a group or for followers has a private key of its own, so that no
+ * form offers it as a public post. The form in which the writer chooses the audience has all keys, and
+ * uses one at a time.
  *
  * @param {{index: string, followersOf?: string}} [answered]
  * @param {string} [group]

@@ -17,11 +17,7 @@ import { tell } from './session.js';
 import { guard, review, saving } from './shell/unsaved.js';
 import { textOf } from './text.js';
 
-const PROBLEMS = {
-  404: t('This post was deleted.'),
-  405: t('Not all hosts run this release yet: until then you can’t edit posts.'), // the answer of an older host
-};
-
+const DELETED = t('This post was deleted.');
 const EDITED_MEANWHILE = t('This post was edited in the meantime. Save again to replace that version with yours.');
 
 const requestOf = ({ text = '', warning = '', pictures = [], sensitive }) => ({
@@ -123,7 +119,7 @@ function editor(post, close) {
     } catch (error) {
       isDeleted = error.status === 404;
       const isOutdated = error.status === 412 && (await learnVersion());
-      problem.textContent = isOutdated ? EDITED_MEANWHILE : (PROBLEMS[error.status] ?? error.message);
+      problem.textContent = isOutdated ? EDITED_MEANWHILE : error.status === 404 ? DELETED : error.message;
       form.isConnected ? form.elements.text.focus() : say(t('Your edit wasn’t saved: {message}', { message: problem.textContent }));
     }
   }

@@ -8,12 +8,12 @@
  * `livePost` has any new post, and `announced` means that an announcement was posted or corrected.
  * `inbox` comes with each report of the unread numbers, also within minutes of a reconnection. `inboxChanged` follows if they differ.
  */
-import { call, hasGroups, path, watch } from './net.js';
+import { call, path, watch } from './net.js';
 import { noteCursor } from './refresh/schedule.js';
 import { bus, me, tell, token } from './session.js';
 import { recall } from './storage.js';
 
-/** The kinds of notification that hosts send only on request. Up to release 1.3, hosts need flags instead. */
+/** The kinds of notification that hosts send only on request. */
 export const KNOWN_KINDS = [
   'POSTED',
   'REPORT_CLOSED',
@@ -45,7 +45,6 @@ export const wanted = () => ({ withOwn: true, withBoosts: true, fewerReplies: re
 export let inbox = NOTHING;
 
 let stop = () => {};
-let onGroups = () => {};
 
 function receive(news) {
   const before = JSON.stringify(inbox);
@@ -70,17 +69,16 @@ function unreadablePost(cursor) {
 /** Starts to listen, and ends the previous connection. With a cursor, it also brings the home timeline behind it. */
 export function listen(cursor, { event = () => {}, lost = () => cursor && listen() } = {}) {
   let hasBegun = false;
-  const withHiddenGroups = hasGroups; // older hosts refuse this parameter
-  onGroups = () => withHiddenGroups === hasGroups || listen(cursor, { event, lost });
-  const optional = {
+  const parameters = {
+    ...wanted(),
+    cursor,
+    withHiddenGroups: true,
+    withInbox: true,
+    withMessages: Boolean(token()),
     withFilters: true,
-    withPostAlerts: true,
-    withReportResults: true,
-    withTimedEvents: true,
     withAnnouncements: true,
     countAnnouncements: true,
     fewerNotices: true,
-    withSheets: true,
     knownKinds: KNOWN_KINDS,
     keepsInbox: false,
   };
@@ -97,7 +95,7 @@ export function listen(cursor, { event = () => {}, lost = () => cursor && listen
       tell('listening');
     }
     if (data.inbox) {
-      optional.keepsInbox = true; // so a host that takes back a crowd need not count again
+      parameters.keepsInbox = true; // so a host that takes back a crowd need not count again
       receive(data.inbox);
     } else if (data.message) {
       tell('message', data.message);
@@ -123,13 +121,7 @@ export function listen(cursor, { event = () => {}, lost = () => cursor && listen
     }
   };
   stop();
-  stop = me()
-    ? watch(
-        path`/v1/users/${me()}/home/events`,
-        { ...wanted(), cursor, withHiddenGroups, withInbox: true, withMessages: Boolean(token()) },
-        { event: take, lost, optional },
-      )
-    : () => {};
+  stop = me() ? watch(path`/v1/users/${me()}/home/events`, parameters, { event: take, lost }) : () => {};
 }
 
 /** Tells the cluster that the reader has seen the notifications up to this index. */
@@ -140,7 +132,6 @@ export function markSeen(index) {
   call('PUT', path`/v1/users/${me()}/home/read`, { body: { notificationsIndex: index } }).catch(() => {}); // the next visit sends it again
 }
 
-bus.addEventListener('groups', () => onGroups());
 bus.addEventListener('session', () => {
   receive(NOTHING);
   listen();

@@ -117,12 +117,11 @@ export async function report(name, post, what = 'post') {
   let sent;
   async function send(values) {
     const about = name ?? values.about.trim().replace(/^@/, '');
-    const rules = ticked(values, 'rule-').map(Number);
     const body = {
       user: me(),
       about,
       text: values.text,
-      rules: rules.length ? rules : undefined, // older hosts refuse even an empty field
+      rules: ticked(values, 'rule-').map(Number),
       posts: post && [post.index],
       withNewestMessages: Boolean(values.messages),
     };

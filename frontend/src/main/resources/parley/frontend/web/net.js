@@ -76,24 +76,6 @@ export function refuseExposedSecrets(address, body, bearer) {
 export const isCut = () => connection.state === 'reconnecting' || connection.state === 'cut';
 
 /**
- * Infers the reasons that the page needs from an error of release 0.3 or earlier, which sends none. The page meets such
- * hosts during an upgrade. Their wording can no longer change.
- *
- * @param {number} status
- * @param {string} message
- * @returns {string | undefined}
- */
-function legacyReason(status, message) {
-  if (/^there is no (parameter|field) /.test(message)) {
-    return 'UNKNOWN_FIELD';
-  }
-  if (message.startsWith('there is nothing at ')) {
-    return 'UNKNOWN_PATH';
-  }
-  return status === 403 && /\bsuspended\b/.test(message) ? 'ACCOUNT_SUSPENDED' : undefined;
-}
-
-/**
  * The cluster has understood a call, but refuses it. The message is translated. Code branches on `reason`, an
  * ErrorReason of parley.proto, whose values are in `metadata`.
  */
@@ -102,15 +84,13 @@ export class Refused extends Error {
   constructor(status, { error, code, field, reason, metadata = {} } = {}) {
     super(explain(reason, metadata) ?? (error || t('Something went wrong (status {status}).', { status })));
     Object.assign(this, { status, code, field: field?.replace(/_(\w)/g, (_, letter) => letter.toUpperCase()) });
-    this.reason = reason ?? legacyReason(status, error ?? '');
+    this.reason = reason;
     this.metadata = metadata;
   }
-
-  /** Whether the host does not know this call. During an upgrade, hosts of an older release do not. */
-  get outdated() {
-    return this.reason === 'UNKNOWN_FIELD' || this.reason === 'UNKNOWN_PATH';
-  }
 }
+
+/** During a rolling upgrade, another host may know a call that this one does not. @param {Refused} refused */
+const needsNewerHost = ({ reason }) => reason === 'UNKNOWN_FIELD' || reason === 'UNKNOWN_PATH';
 
 function report(state) {
   if (state !== connection.state) {
@@ -160,31 +140,14 @@ function pause(attempt) {
 
 /** Whether the reader has a role in a group. */
 export let hasGroups = Boolean(recall('hasGroups'));
-let allHostsKnowGroups = hasGroups;
-
-/** Once a group exists, all hosts run a release with groups. */
-export function noteGroup() {
-  allHostsKnowGroups = true;
-}
 
 /** @param {boolean} value */
 export function setHasGroups(value) {
   hasGroups = value;
-  allHostsKnowGroups ||= value;
   remember('hasGroups', value || null);
 }
 
-function headers(base, more) {
-  const all = { ...more };
-  if (token()) {
-    all.Authorization ??= `Bearer ${token()}`;
-    // Releases 0.1 and 0.2 do not allow this header in a cross-origin request.
-    if (allHostsKnowGroups || base === location.origin) {
-      all['Parley-Features'] = 'groups';
-    }
-  }
-  return all;
-}
+const headers = more => ({ ...(token() && { Authorization: `Bearer ${token()}`, 'Parley-Features': 'groups' }), ...more });
 
 /** Notes that a host has answered, and returns the answer. */
 function accept(answer) {
@@ -218,18 +181,17 @@ function idleTimeout() {
  *
  * @param {string} method
  * @param {string} path
- * @param {{body?: object, key?: string, bearer?: string, patience?: number, proving?: boolean, limited?: boolean, optional?: boolean, isWanted?: Function, read?: Function}} [options]
+ * @param {{body?: object, key?: string, bearer?: string, patience?: number, proving?: boolean, limited?: boolean, isWanted?: Function, read?: Function}} [options]
  * @param bearer a token to send in place of the session's
  * @param limited whether the cluster limits how many of such things there are. Status 429 is then a refusal, and does
  *     not mean that a host is busy
- * @param optional whether a host that does not know the call refuses it. Otherwise the page looks for a newer host
  * @param isWanted asked before each attempt. If it returns false, the call ends with an error
  * @param read reads a response that is not JSON. It may take any time while it keeps calling its second argument
  */
 export async function call(
   method,
   path,
-  { body, key, bearer, read, patience = 30_000, proving = false, limited = false, optional = false, isWanted = () => true } = {},
+  { body, key, bearer, read, patience = 30_000, proving = false, limited = false, isWanted = () => true } = {},
 ) {
   refuseExposedSecrets(path, body, bearer);
   const end = Date.now() + patience;
@@ -252,7 +214,7 @@ export async function call(
       }
       const response = await fetch(base + path, {
         method,
-        headers: headers(base, {
+        headers: headers({
           ...(body && { 'Content-Type': 'application/json' }),
           ...(bearer && { Authorization: `Bearer ${bearer}` }),
           ...(key && { 'Idempotency-Key': key }),
@@ -269,7 +231,7 @@ export async function call(
       if (
         (response.status !== 429 || limited) &&
         (response.status < 500 || response.status === 501) &&
-        (optional || !refused.outdated)
+        !needsNewerHost(refused)
       ) {
         refused.unsure = unsure;
         if (refused.status === 401 && !proving && (await hasEnded(used))) {
@@ -348,7 +310,7 @@ export async function upload(address, file, { progress, signal }) {
   await new Promise(resolve => {
     request.open('POST', base + address);
     request.responseType = 'json';
-    Object.entries(headers(base, { 'Content-Type': file.type })).forEach(([name, value]) =>
+    Object.entries(headers({ 'Content-Type': file.type })).forEach(([name, value]) =>
       request.setRequestHeader(name, value),
     );
     request.upload.onprogress = ({ loaded, total }) => {
@@ -404,8 +366,6 @@ export function query(values) {
 /** Returns the state of the cluster. Also learns the addresses of its frontends. */
 export async function cluster() {
   const answer = await call('GET', '/v1/cluster');
-  const versions = (answer.hosts ?? []).map(host => host.version).filter(Boolean);
-  allHostsKnowGroups ||= versions.length > 0 && !versions.some(version => /^0\.[1-3]\b/.test(version));
   const learnt = [];
   for (const host of answer.hosts ?? []) {
     const address = /^https?:/.test(host.webAddress) ? host.webAddress : `${location.protocol}//${host.webAddress}`;
@@ -456,9 +416,6 @@ addEventListener('pagehide', () => {
   back = new Promise(resolve => addEventListener('pageshow', resolve, { once: true }));
 });
 
-/** The optional parameters of streams that release 1.0 lacks, newest first. */
-const NEWER_OPTIONS = ['keepsInbox', 'knownKinds', 'withSheets', 'fewerNotices'];
-
 /**
  * Passes on each event behind a cursor, once and in order, even if hosts or connections fail. Returns a function that
  * ends this. A hidden page closes its connection, because browsers have few, and continues later.
@@ -469,9 +426,10 @@ const NEWER_OPTIONS = ['keepsInbox', 'knownKinds', 'withSheets', 'fewerNotices']
  * No event ends the stream. One that is not JSON comes without `data`.
  *
  * `lost` is called if the cluster cannot resume at the cursor. A reader whose token has ended must sign in again.
- * `optional` has further parameters, which are left out at a host that does not know them.
+ * Each connection reads `parameters` again, except for its `cursor`.
  */
-export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost, optional }) {
+export function watch(eventsPath, parameters, { event: take, lost }) {
+  let { cursor } = parameters;
   let stopped = false;
   let abort = () => {};
   let attempt = 0;
@@ -500,7 +458,7 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
     originAttempts = 0;
   }
 
-  async function listen(base, more) {
+  async function listen(base) {
     const controller = new AbortController();
     abort = () => controller.abort();
     isOriginSilent &&= base !== location.origin;
@@ -521,8 +479,8 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
       }
     };
     INPUT_EVENTS.forEach(name => document.addEventListener(name, onInput));
-    const response = await fetch(base + eventsPath + query({ ...parameters, ...more, cursor }), {
-      headers: headers(base, { Accept: 'text/event-stream' }),
+    const response = await fetch(base + eventsPath + query({ ...parameters, cursor }), {
+      headers: headers({ Accept: 'text/event-stream' }),
       cache: 'no-store',
       signal: controller.signal,
     }).finally(() => {
@@ -530,12 +488,7 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
       INPUT_EVENTS.forEach(name => document.removeEventListener(name, onInput));
     });
     if (!response.ok) {
-      const refused = await refusal(response);
-      if (more && refused.outdated && !stopped) {
-        const newest = NEWER_OPTIONS.find(name => more[name]);
-        return listen(base, newest && { ...more, [newest]: null });
-      }
-      throw refused;
+      throw await refusal(response);
     }
     if (base === location.origin && base !== bases[0]) {
       settling = setTimeout(() => (bases = [...new Set([base, ...bases])]), SETTLING_MS);
@@ -579,9 +532,9 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
       const used = token();
       retryMs = 0;
       try {
-        await listen(base, optional);
+        await listen(base);
       } catch (error) {
-        if (error instanceof Refused && error.status < 429 && !error.outdated) {
+        if (error instanceof Refused && error.status < 429 && !needsNewerHost(error)) {
           if (error.status === 400) {
             return lost();
           } else if (error.status === 403) {

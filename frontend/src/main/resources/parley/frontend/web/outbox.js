@@ -7,8 +7,7 @@
  * A message is kept like a post, but it is private: it leaves the browser when its author signs out. So does a post for a
  * group or for followers.
  *
- * An entry whose files are not ready is `pending`. It delays no other entry, and `compose/pending.js` releases it. Tabs of
- * older releases never send an entry in this state.
+ * An entry whose files are not ready is `pending`. It delays no other entry, and `compose/pending.js` releases it.
  *
  * A tab sends its own posts, in order. If a tab is gone, another one sends the rest:
  *
@@ -36,7 +35,7 @@ export const isLimited = post => Boolean(post.group || post.followersOf);
 /**
  * All entries, by the name under which they are stored. Posts are `outbox.KEY`, wishes are `wish.USER REACTION INDEX`,
  * messages are `private.USER outbox KEY`, and limited posts are `private.USER group-post KEY` or `… followers-post KEY`.
- * A tab of an older release publishes what it takes for a post, so each new kind of entry needs a name that it ignores.
+ * A tab of the previous release publishes what it takes for a post, so each new kind of entry needs a name that it ignores.
  */
 const entries = new Map(
   [...keys('outbox.'), ...keys('wish.'), ...keys(PRIVATE).filter(namesPrivateEntry)]

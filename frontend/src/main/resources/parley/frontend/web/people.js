@@ -221,11 +221,7 @@ export function drawPeople(root) {
 
 /** Follows a person, or asks to if the account is locked. Returns whether the follow waits for approval. */
 async function follow(name) {
-  const address = path`/v1/users/${me()}/followees/${name}`;
-  // Older hosts refuse the parameter. Once an account is locked, there are none.
-  const { requested } = await call('PUT', address).catch(error =>
-    error.reason === 'ACCOUNT_LOCKED' ? call('PUT', `${address}?allowRequest=true`) : Promise.reject(error),
-  );
+  const { requested } = await call('PUT', path`/v1/users/${me()}/followees/${name}?allowRequest=true`);
   return requested;
 }
 

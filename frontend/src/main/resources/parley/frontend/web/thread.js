@@ -52,11 +52,7 @@ function withGaps(replies, gaps) {
 }
 
 async function load(index, pageToken, pageSize = PAGE_SIZE) {
-  const address = size => path`/v1/posts/${index}/thread` + query({ viewer: me(), pageSize: size, pageToken });
-  // Release 1.0 knows no page size, and may not know the token, so further pages wait for a newer host.
-  const answer = await call('GET', address(pageSize), { optional: !pageToken }).catch(error =>
-    error.outdated ? call('GET', address()) : Promise.reject(error),
-  );
+  const answer = await call('GET', path`/v1/posts/${index}/thread` + query({ viewer: me(), pageSize, pageToken }));
   const { ancestors = [], post, replies = [], gaps = [] } = answer;
   await meetPosts([...ancestors, ...(post ? [post] : []), ...replies]);
   return { ancestors, post, replies: withGaps(replies, gaps), next: answer.nextPageToken };

@@ -8,8 +8,8 @@ importScripts('/offline/fallback.js');
 /** Without a logo, the host redirects to Parley's icon. */
 const ICON = '/logo.png';
 
-/** The page translates the only text of this script. Older releases put it into the address, or nowhere. */
-const REMINDER = new URL(location.href).searchParams.get('reminder') ?? 'Open Parley, or this device will stay silent.';
+/** The only text of this script. The page saves its translation. */
+const REMINDER = 'Open Parley, or this device will stay silent.';
 
 /** These addresses have other pages than `app.js`, or files. */
 const OTHERS = /^\/(api|oauth|v1|media|avatars)(\/|$)/;

@@ -286,8 +286,13 @@ class PageFetcherTest {
   }
 
   @Test
-  void pageWithAWrongCharsetAndNoPictureHasAPreview() throws IOException {
-    serve("/", 200, out -> out.write("<title>Grüße</title>".getBytes(ISO_8859_1)));
+  void pageInAnotherCharsetAndWithNoPictureHasAPreview() throws IOException {
+    serve(
+        "/",
+        200,
+        out -> out.write("<title>Grüße</title>".getBytes(ISO_8859_1)),
+        "Content-Type",
+        "text/html; charset=latin1");
     assertThat(fetcher.fetch(site)).isEqualTo(new Page(site + "/", "Grüße", "", List.of()));
   }
 

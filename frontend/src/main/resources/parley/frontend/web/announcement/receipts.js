@@ -25,7 +25,7 @@ const updates = new WeakMap();
 
 /** @param {Post} post @param {number} pageSize @param {string} [pageToken] @returns {Promise<Receipts>} */
 const load = ({ author, index }, pageSize, pageToken) =>
-  call('GET', path`/v1/users/${author}/posts/${index}/receipts` + query({ pageSize, pageToken }), { optional: true });
+  call('GET', path`/v1/users/${author}/posts/${index}/receipts` + query({ pageSize, pageToken }));
 
 /** @param {Receipts} receipts */
 const summary = ({ readCount: read = 0, memberCount: total = 0, partial }) =>

@@ -2,7 +2,7 @@
  * Knows the current announcements and which of them the reader has marked as read, in every view. It draws their count
  * in the navigation, and sends the event `announcements` after each update.
  */
-import { access, community, communityKnown } from '../community.js';
+import { access, communityKnown } from '../community.js';
 import { drawCount, say } from '../dom.js';
 import { learnEdit } from '../edits.js';
 import { groupNamed, saveChoices } from '../group/memberships.js';
@@ -34,7 +34,7 @@ const REMEMBERED_MAX = 100;
 
 /** @type {Post[] | undefined} undefined until the first answer for this reader */
 let current;
-/** @type {Map<string, {version?: string, isRead: boolean}>} by index. Older hosts send no versions */
+/** @type {Map<string, {version: string, isRead: boolean}>} by index */
 const known = new Map();
 /** Grows with each change of reader. */
 let session = 0;
@@ -44,7 +44,7 @@ let isStale = false;
 /** @param {Post} post */
 const versionOf = ({ index }) => known.get(index)?.version ?? index;
 
-/** @returns {string[]} the versions that were read in this browser, for other tabs and for hosts that store none */
+/** @returns {string[]} the versions that were read in this browser, for other tabs */
 const remembered = () => recall(`announced.${me()}`) ?? [];
 
 /** Returns whether the reader has marked an announcement as read; undefined if no list had it. @param {Post} post */
@@ -71,7 +71,6 @@ function publish() {
 /** Takes an answer of ListAnnouncements, and returns its posts. @param {Page} page */
 export function learnAnnouncements({ posts = [], dismissed = [], versions = [], official = [] }) {
   posts.forEach((post, at) => {
-    post.announcement = true; // older hosts do not say so
     post.version = versions[at];
     post.official = official.includes(post.index);
     if (post.editTime) {
@@ -128,21 +127,13 @@ export async function markRead(post) {
   const asked = session;
   const version = versionOf(post);
   const body = { announcement: post.index, announcementVersion: known.get(post.index)?.version };
-  const optional = !body.announcementVersion;
-  await call('PUT', path`/v1/users/${me()}/home/read`, { body, optional }).catch(
-    error => error.outdated || Promise.reject(error),
-  );
+  await call('PUT', path`/v1/users/${me()}/home/read`, { body });
   if (asked === session) {
     remember(`announced.${me()}`, [...remembered(), version].slice(-REMEMBERED_MAX));
     publish();
     markGroupRead(post);
   }
 }
-
-/** Older hosts report no announcements, so any post of an administrator may be one. @param {{detail: Post}} event */
-const onPost = ({ detail }) =>
-  /** @type {{administrators?: string[]}} */ (community).administrators?.includes(detail.author) &&
-  refreshAnnouncements();
 
 /** @param {{detail: {author: string}}} event */
 const onRemoved = ({ detail }) => current?.some(post => post.author === detail.author) && refreshAnnouncements();
@@ -162,7 +153,6 @@ hear({
     isStale = true; // the reader may have read one on another device, or the stream has reconnected
   },
   announced: refreshAnnouncements,
-  livePost: onPost,
   pushed: refreshAnnouncements,
   listening: refreshAnnouncements, // the stream reports only announcements that are made while it is open
   membership: refreshAnnouncements,

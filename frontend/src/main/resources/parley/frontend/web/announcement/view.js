@@ -14,10 +14,7 @@ const ADDRESS = '/v1/announcements';
 /** @param {{token?: string}} gap */
 async function load({ token }) {
   const past = query({ viewer: me(), withPast: true, pageSize: 30, pageToken: token });
-  // Older hosts list only the last seven days.
-  const page = await call('GET', ADDRESS + past, { patience: Infinity, optional: !token }).catch(error =>
-    error.outdated ? call('GET', ADDRESS + query({ viewer: me() })) : Promise.reject(error),
-  );
+  const page = await call('GET', ADDRESS + past, { patience: Infinity });
   const items = learnAnnouncements(page);
   await meetPosts(items);
   return { items, next: page.nextPageToken };

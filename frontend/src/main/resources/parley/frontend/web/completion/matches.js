@@ -52,9 +52,7 @@ export async function searchUsers(words, number) {
 /** @param {string} words @param {number} pageSize @returns {Promise<User[]>} */
 async function searchStaff(words, pageSize) {
   const address = `/v1/users${query({ query: words, pageSize, staff: true, viewer: me() })}`;
-  const page = await call('GET', address, { ...QUICKLY, optional: true }).catch(error =>
-    error.outdated ? {} : Promise.reject(error),
-  );
+  const page = await call('GET', address, QUICKLY);
   return page.users ?? [];
 }
 

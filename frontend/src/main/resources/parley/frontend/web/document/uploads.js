@@ -101,7 +101,7 @@ export class DocumentUploads {
     return this.#items.some(item => item.problem.hasChildNodes());
   }
 
-  /** @returns {Uploaded[] | undefined} undefined if there are none, because older hosts refuse even an empty field */
+  /** @returns {Uploaded[] | undefined} undefined if there are none */
   get documents() {
     const documents = this.#items.flatMap(item => item.uploaded ?? []);
     return documents.length ? documents : undefined;
@@ -181,14 +181,14 @@ export class DocumentUploads {
   /**
    * @param {Item} item
    * @param {File} file
-   * @param {Error & {status?: number, reason?: string, outdated?: boolean}} error
+   * @param {Error & {status?: number, reason?: string}} error
    */
-  #showFailure(item, file, { status, reason, outdated, message }) {
+  #showFailure(item, file, { status, reason, message }) {
     if (reason === 'DOCUMENT_TYPE') {
       item.problem.append(t('The content of this file doesn’t match its name. Save it as a PDF, and add that.'));
       return;
     }
-    item.problem.append(outdated ? t('You can add documents once all hosts are upgraded.') : message);
+    item.problem.append(message);
     if (status !== 400 && status !== 403 && status !== 413) {
       item.retry = () => this.#upload(item, file);
       const onclick = () => {

@@ -152,7 +152,6 @@ export async function emailSettings({ singleSignOn }) {
     (section.querySelector('[name=code]') ?? heading).focus();
     refreshCommunity();
   }
-  // Hosts of older releases know no email.
-  draw(await call('GET', resource(), { optional: true }).catch(error => (error.outdated ? {} : Promise.reject(error))));
+  draw(await call('GET', resource()));
   return section;
 }

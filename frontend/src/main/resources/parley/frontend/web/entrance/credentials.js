@@ -43,7 +43,7 @@ const SYSTEMS = {
   Linux: 'Linux',
 };
 
-/** Matches the result of {@link device}, and its translations. Passkeys have these, and sign-ins up to release 1.2. */
+/** Matches the result of {@link device}, and its translations. Stored passkeys and sign-ins have both. */
 const DEVICE = new RegExp(
   `^(?:(${Object.values(BROWSERS).join('|')})|Browser|Navegador|Navigateur|Tarayıcı|متصفح)` +
     `(?: (?:on |auf |en |sur |على |[(])(${Object.values(SYSTEMS).join('|')})[)]?)?$`,

@@ -52,15 +52,12 @@ async function askToRequire(turnOn) {
 }
 
 /**
- * Creates the section with the switch; none until all hosts know second factors.
+ * Creates the section with the switch.
  *
  * @param {(changes: Requirement) => Promise<void>} save
  */
 export function requirementSection(save) {
   const { staffNeedSecondFactor: checked } = /** @type {Requirement} */ (community);
-  if (checked === undefined) {
-    return false;
-  }
   const box = choice(
     { type: 'checkbox', name: 'staffNeedSecondFactor', checked },
     t('Administrators and staff need a second factor.'),
@@ -102,7 +99,7 @@ export function removeSecondFactor(user) {
     'First check who is asking, in person or by calling them. A thief with their password would ask for this, too.',
   );
   async function remove() {
-    await call('DELETE', path`/v1/users/${user.name}/second-factors`, { optional: true }).catch(error => {
+    await call('DELETE', path`/v1/users/${user.name}/second-factors`).catch(error => {
       const command = `parley member ${user.name} --remove-second-factor`;
       throw error.reason === 'OPERATORS_ONLY'
         ? new Error(

@@ -27,8 +27,8 @@ import { me } from '../session.js';
  *   opens a dialog that may change the factors, and then redraws them. It reports its own errors
  */
 
-/** @param {{optional?: boolean}} [options] as for {@link call} @returns {Promise<Factors>} */
-export const loadFactors = options => call('GET', path`/v1/users/${me()}/second-factors`, options);
+/** @returns {Promise<Factors>} */
+export const loadFactors = () => call('GET', path`/v1/users/${me()}/second-factors`);
 
 /**
  * Makes a call that needs a fresh sign-in. If the last one has become too old, the reader signs in again above the open

@@ -2,7 +2,6 @@
 import { h, say } from '../dom.js';
 import { confirmIdentity } from '../entrance/confirm-identity.js';
 import { t } from '../i18n/translate.js';
-import { Refused } from '../net.js';
 import { authenticatorPart } from './authenticator.js';
 import { loadFactors } from './changes.js';
 import { passkeysPart } from './passkeys.js';
@@ -13,11 +12,15 @@ import { recoveryPart } from './recovery-codes.js';
 const TITLE = t('Two-factor authentication');
 
 /** @param {string} text */
-const remark = text => h('section', {}, h('h2', {}, TITLE), h('p', {}, text));
 
 /** Creates the section for an account with single sign-on. */
 export const providerFactors = () =>
-  remark(t('Your single sign-on provider decides whether you need a second factor.'));
+  h(
+    'section',
+    {},
+    h('h2', {}, TITLE),
+    h('p', {}, t('Your single sign-on provider decides whether you need a second factor.')),
+  );
 
 /** @param {Factors} factors */
 function summary({ enabled, required }) {
@@ -36,16 +39,7 @@ function summary({ enabled, required }) {
  * @returns {Promise<HTMLElement>}
  */
 export async function factorSettings(onchange) {
-  /** @type {Factors} */
-  let factors;
-  try {
-    factors = await loadFactors({ optional: true });
-  } catch (error) {
-    if (error instanceof Refused && (error.outdated || error.reason === 'UPGRADE_PENDING')) {
-      return remark(t('This isn’t available until the server’s update is complete. Try again later.'));
-    }
-    throw error;
-  }
+  let factors = await loadFactors();
   const heading = h('h2', { tabindex: '-1' });
   const content = h('div');
   const section = h('section', { class: 'factors' }, heading, content);

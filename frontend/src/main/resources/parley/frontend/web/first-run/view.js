@@ -14,12 +14,6 @@ import { recentPosts } from './recent.js';
 const PEOPLE_MAX = 5;
 const GROUPS_MAX = 3;
 
-/** Reads a list, which is empty if a host of an older release answers. @param {string} address */
-const listed = address =>
-  call('GET', address, { optional: true }).catch(error =>
-    error.outdated || error.status === 400 || error.reason === 'UPGRADE_PENDING' ? {} : Promise.reject(error),
-  );
-
 /** @param {Record<string, any>} user */
 const rankOf = user => (user.staff ? 0 : isAdministrator(user.name) ? 1 : 2);
 
@@ -28,7 +22,7 @@ async function suggestedPeople() {
   /** @type {{users?: Record<string, any>[]}[]} */
   const pages = await Promise.all(
     [{ order: 'SUGGESTED' }, { staff: true }].map(filter =>
-      listed(`/v1/users${query({ ...filter, pageSize: 20, viewer: me() })}`),
+      call('GET', `/v1/users${query({ ...filter, pageSize: 20, viewer: me() })}`),
     ),
   );
   const users = [...new Map(pages.flatMap(page => page.users ?? []).map(user => [user.name, user])).values()];
@@ -44,7 +38,7 @@ async function suggestedPeople() {
 /** Returns the largest open ones among the first 200 groups. Only a reader with a token can join one. */
 async function openGroups() {
   /** @type {{groups?: Group[]}} */
-  const { groups = [] } = token() ? await listed('/v1/groups?pageSize=200') : {};
+  const { groups = [] } = token() ? await call('GET', '/v1/groups?pageSize=200') : {};
   return groups
     .filter(group => !group.closed && !hasRole(group))
     .sort((a, b) => (b.memberCount ?? 0) - (a.memberCount ?? 0))

@@ -22,10 +22,7 @@ async function people(q) {
 /** @param {string} q */
 async function groups(q) {
   /** @type {{groups?: import('../group/memberships.js').Group[]}} */
-  const page = await call('GET', `/v1/groups${query({ query: q, pageSize: EACH_MAX })}`, {
-    ...QUICKLY,
-    optional: true,
-  });
+  const page = await call('GET', `/v1/groups${query({ query: q, pageSize: EACH_MAX })}`, QUICKLY);
   return (page.groups ?? []).map(group =>
     h('a', { href: groupAddress(group.name) }, icon('group'), h('bdi', {}, fullName(group))),
   );

@@ -13,7 +13,7 @@ const tagLink = tag => h('a', { class: 'button', href: path`/tags/${tag}` }, h('
 /** Creates links to the hashtags of the newest posts that the reader may read. */
 export async function tagsInUse() {
   const address = `/v1/tags:trending${query({ pageSize: TAGS_MAX, viewer: me() })}`;
-  const { tags = [] } = await call('GET', address, { optional: true });
+  const { tags = [] } = await call('GET', address);
   return { rows: tags.map(tagLink) };
 }
 

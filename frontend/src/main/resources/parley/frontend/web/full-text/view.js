@@ -30,7 +30,7 @@ async function firstPeople(q) {
 
 /** @param {string} q @returns {Promise<Preview>} */
 async function firstGroups(q) {
-  const page = await call('GET', `/v1/groups${query({ query: q, pageSize: PREVIEWED })}`, { optional: true });
+  const page = await call('GET', `/v1/groups${query({ query: q, pageSize: PREVIEWED })}`);
   return { rows: (page.groups ?? []).map(groupRow), hasMore: Boolean(page.nextPageToken) };
 }
 
@@ -53,8 +53,8 @@ function preview(kind, title, found, showAll) {
     },
     error => {
       element.append(h('p', { class: 'problem' }, error.message));
-      // An older host lacks the call, and a query for posts may be too long for a name.
-      element.hidden = error.outdated || error.status === 400;
+      // A query for posts may be too long for a name.
+      element.hidden = error.status === 400;
     },
   );
   return { element, ready };
@@ -88,7 +88,6 @@ function feedOf(q, from, show) {
       parameters: { query: q },
     });
   }
-  // Frontends of older releases refuse `operators`, so other searches leave it out.
   return searchFeed('/v1/posts:search', q, { author: from, operators: parseQuery(q).hasOperators });
 }
 

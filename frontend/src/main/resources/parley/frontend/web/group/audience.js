@@ -36,7 +36,7 @@ export function limitedAudience({ group, followersOf }) {
     : rich('Only {user} and their followers can read this.', { user: nameLabel(followersOf) });
 }
 
-/** Returns the sentence for a post to everyone. An open community has no count, and older hosts send none. */
+/** Returns the sentence for a post to everyone. An open community has no count. */
 function wholeAudience() {
   const count = community.memberCount;
   return count > 1
@@ -124,7 +124,7 @@ export class Audience {
   #applyDefault() {
     if (community.followersOnlyDefault && !this.#isFixed && this.#choseEverybody !== THIS_POST) {
       this.#choseEverybody = false;
-      rememberOwn(everybodyKey(), null); // a host of an older release does not report the default
+      rememberOwn(everybodyKey(), null);
       if (!this.group && mayPostToEveryone()) {
         this.followersOf = me();
       }

@@ -3,7 +3,7 @@
  * the reader's role, or right to post, has changed.
  */
 import { toneOf } from '../avatar/letters.js';
-import { call, inTurn, path, query, Refused, setHasGroups } from '../net.js';
+import { call, inTurn, path, query, setHasGroups } from '../net.js';
 import { everyMinute } from '../refresh/schedule.js';
 import { hear, me, tell, token } from '../session.js';
 
@@ -102,9 +102,7 @@ async function load() {
   const list = [];
   let pageToken = '';
   do {
-    const page = await call('GET', `/v1/groups${query({ mine: true, pageSize: 1_000, pageToken })}`, {
-      optional: true,
-    });
+    const page = await call('GET', `/v1/groups${query({ mine: true, pageSize: 1_000, pageToken })}`);
     list.push(...(page.groups ?? []));
     pageToken = page.nextPageToken;
   } while (pageToken);
@@ -115,8 +113,7 @@ async function load() {
 export const refreshGroups = inTurn(async () => {
   const asked = version;
   isStale = false;
-  // No group can exist while a host runs an older release.
-  const list = token() ? await load().catch(error => error instanceof Refused && error.outdated && []) : [];
+  const list = token() ? await load().catch(() => undefined) : [];
   isStale ||= !list;
   if (list && asked === version) {
     replace(list);

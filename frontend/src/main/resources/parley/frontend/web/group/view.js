@@ -6,7 +6,7 @@ import { pagedFeed, settle } from '../feed.js';
 import { t } from '../i18n/translate.js';
 import { linksPart } from '../invitation/view.js';
 import { linked } from '../links.js';
-import { call, noteGroup, path, query, unlessGone } from '../net.js';
+import { call, path, query, unlessGone } from '../net.js';
 import { withPins } from '../pin/list.js';
 import { contentOf } from '../post/post.js';
 import { whileSeen } from '../refresh/schedule.js';
@@ -160,12 +160,11 @@ function tabsOf(group, manages) {
 export async function groupView({ name: written, show, q = '', place }) {
   /** @type {[Group, import('../retention/notice.js').Retention | undefined, unknown, unknown]} */
   const [group, retention] = await Promise.all([
-    call('GET', path`/v1/groups/${written}`, { optional: true }),
+    call('GET', path`/v1/groups/${written}`),
     readRetention(written),
     refreshGroups(),
     communityKnown(),
   ]);
-  noteGroup();
   const { name } = group;
   const manages = isManager(group) || administers();
   const tabs = tabsOf(group, manages);

@@ -286,8 +286,6 @@ export function explain(reason, metadata) {
       return t('The group would have no manager. Make another member a manager first, or delete the group.');
     case 'GROUP_STAYS_CLOSED':
       return t('This group can’t be opened, because its posts were written for members only.');
-    case 'FOLLOWER_NOT_REMOVABLE':
-      return t('This follower can’t be removed. You can block them instead.');
     case 'PICTURE_EXPIRED':
       return t('This picture has expired. Remove it, and add it again.');
     case 'PICTURE_ALREADY_POSTED':

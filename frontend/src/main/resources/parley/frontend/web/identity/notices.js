@@ -1,13 +1,5 @@
 /** Shows the privacy notice and the legal notice to anybody, and lets administrators edit them. */
-import {
-  access,
-  administers,
-  community,
-  communityKnown,
-  knowsPolicies,
-  NOTICE_TITLES,
-  refreshCommunity,
-} from '../community.js';
+import { access, administers, community, communityKnown, NOTICE_TITLES, refreshCommunity } from '../community.js';
 import { field, form, h, say } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { linked } from '../links.js';
@@ -121,7 +113,7 @@ const noticeText = notice =>
 /** The view at `/privacy` or `/legal`. @param {{kind: Kind, show?: string}} parameters */
 export async function noticeView({ kind, show }) {
   const [{ [kind]: notice }] = await Promise.all([call('GET', ADDRESS), communityKnown()]);
-  const mayEdit = administers() && knowsPolicies() && access() === 'reader';
+  const mayEdit = administers() && access() === 'reader';
   const edits = mayEdit && show === 'editor';
   const title = NOTICE_TITLES[kind];
   const bar = h(

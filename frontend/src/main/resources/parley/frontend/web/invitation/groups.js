@@ -9,7 +9,7 @@ import { call } from '../net.js';
 /** @typedef {import('../group/memberships.js').Group} Group */
 
 /** Returns the first 1,000 groups. A later one can be picked in its own view. @returns {Promise<Group[]>} */
-export const allGroups = async () => (await call('GET', '/v1/groups?pageSize=1000', { optional: true })).groups ?? [];
+export const allGroups = async () => (await call('GET', '/v1/groups?pageSize=1000')).groups ?? [];
 
 /** Administrators pick any groups, and staff at least one that they manage. @param {Group} [preselected] */
 export function groupPicker(preselected) {
@@ -49,7 +49,7 @@ export function groupPicker(preselected) {
     groups => offer(groups.filter(group => group.name !== preselected?.name)),
     error => {
       options.append(h('p', { class: 'problem', role: 'alert' }, error.message));
-      element.hidden = Boolean(error.outdated); // older hosts have no groups
+      element.hidden = false;
     },
   );
   return { element, ready, picked };

@@ -1,8 +1,7 @@
 /** The dialog in which an administrator enters a list of people to invite by email. */
 import { ask, field, h, wrong } from '../dom.js';
 import { language, t } from '../i18n/translate.js';
-import { readDecodings } from '../my-data/csv.js';
-import { garbledWords, sampleOf } from '../my-data/encoding.js';
+import { readText } from '../my-data/csv.js';
 import { readClassList } from './class-list.js';
 import { allGroups } from './groups.js';
 import { preview } from './preview.js';
@@ -18,13 +17,6 @@ export async function inviteByMail(group) {
   const people = h('textarea', { name: 'invitees', rows: '6', dir: 'ltr', wrap: 'off', spellcheck: 'false' });
   const problem = h('p', { class: 'problem', role: 'alert' });
   const file = h('input', { type: 'file', name: 'classList', onchange: openFile });
-  const encoding = h('select', { name: 'encoding', onchange: chooseEncoding });
-  const encodingField = field(t('Encoding'), encoding, t('Choose the entry that is spelled correctly.'));
-  encodingField.hidden = true;
-  /** @type {import('../my-data/encoding.js').Decoding[]} */
-  let decodings = [];
-  /** Words of a file in an unusual encoding that the reader has not chosen. */
-  let guessedWords = '';
   async function openFile() {
     people.removeAttribute('aria-invalid');
     for (const outdated of people.form.querySelectorAll('.problem')) {
@@ -34,21 +26,11 @@ export async function inviteByMail(group) {
       return;
     }
     try {
-      decodings = await readDecodings(file.files[0]);
+      people.value = await readText(file.files[0]);
     } catch (error) {
-      decodings = [];
+      people.value = '';
       problem.append(/** @type {Error} */ (error).message);
     }
-    encoding.replaceChildren(
-      ...decodings.map(({ encoding, text }, value) => h('option', { value }, `${sampleOf(text)} (${encoding})`)),
-    );
-    encodingField.hidden = decodings.length < 2;
-    people.value = decodings[0]?.text ?? '';
-    guessedWords = decodings[0]?.isUsual ? '' : sampleOf(people.value);
-  }
-  function chooseEncoding() {
-    people.value = decodings[encoding.value].text;
-    guessedWords = '';
   }
   /** @param {import('./class-list.js').Answers} answers */
   function read(answers) {
@@ -65,18 +47,15 @@ export async function inviteByMail(group) {
   }
   /** @param {Record<string, string>} values */
   async function check({ days }) {
-    const isStillThere = guessedWords === sampleOf(people.value);
-    const doubtfulWords = sampleOf(garbledWords(people.value).join(' ')) || (isStillThere ? guessedWords : '');
-    if (!(await preview(read, { groups, days: Number(days), doubtfulWords }))) {
+    if (!(await preview(read, { groups, days: Number(days) }))) {
       throw new Error(''); // keeps this dialog open for corrections
     }
   }
   const hint = t('One person per line: the address, and optionally name, group and language.');
   const fields = [
     field(t('Email addresses'), people, hint),
-    field(t('Or open a CSV file'), file),
+    field(t('Or open a CSV file'), file, t('If names look wrong, save the file as “CSV UTF-8”.')),
     problem,
-    encodingField,
     daysField(),
   ];
   await ask(t('Invite by email'), fields, t('Check the list'), check, 'primary');

@@ -107,9 +107,9 @@ function columnQuestion({ topic, columns, suggested }, answer) {
  * Resolves with whether the reader has finished with the list.
  *
  * @param {(answers: Answers) => ClassList} read
- * @param {{groups: Group[], days: number, doubtfulWords: string}} options `doubtfulWords` may be decoded wrongly
+ * @param {{groups: Group[], days: number}} options
  */
-export async function preview(read, { groups, days, doubtfulWords }) {
+export async function preview(read, { groups, days }) {
   /** @type {Answers} */
   const answers = {};
   /** The addresses of former members to invite, in lower case. */
@@ -211,14 +211,6 @@ export async function preview(read, { groups, days, doubtfulWords }) {
 
   await check();
   const content = [
-    doubtfulWords &&
-      h(
-        'p',
-        { class: 'caution', 'data-encoding': true },
-        t('Is “{words}” spelled correctly? If not, cancel, and choose another encoding or correct the list.', {
-          words: doubtfulWords,
-        }),
-      ),
     ...questions.map(question => columnQuestion(question, indexes => change({ [question.topic]: indexes }))),
     problem,
     totals,

@@ -31,10 +31,9 @@ export const readLabels = text =>
  *
  * @param {{labels?: string[], [field: string]: unknown}} body an AddInvitationsRequest
  * @param {{limited?: boolean}} [options] as for {@link call}
- * @param {string[]} [labels]
  * @returns {Promise<Card[]>}
  */
-export async function makeLinks(body, options, labels = body.labels) {
+export async function makeLinks(body, options) {
   /** @type {{invitation: Card['invitation'], codes: string[], addresses?: string[]}} */
   const { invitation, codes, addresses } = await call('POST', '/v1/invitations', { body, ...options });
   const isLocal = /^(localhost|127\.[\d.]+|\[::1])$/.test(location.hostname);
@@ -42,7 +41,7 @@ export async function makeLinks(body, options, labels = body.labels) {
   return codes.map((code, i) => ({
     invitation,
     number: i + 1,
-    label: labels?.[i] ?? invitation.forUser,
+    label: body.labels?.[i] ?? invitation.forUser,
     address: ((isLocal || bypassesHttps) && addresses?.[i]) || `${location.origin}/invite/${code}`,
   }));
 }
@@ -100,9 +99,8 @@ async function drawCodes(sheet, cards) {
  *
  * @param {Card[]} cards
  * @param {string} explanation
- * @param {string} [caution]
  */
-export async function handOver(cards, explanation, caution) {
+export async function handOver(cards, explanation) {
   const count = cards.length;
   const title = t('{count, plural, one {Your link} other {Your # links}}', { count });
   const text = cards.map(({ label, address }) => (label && count > 1 ? `${label}\t${address}` : address)).join('\n');
@@ -180,7 +178,6 @@ export async function handOver(cards, explanation, caution) {
         ),
       ),
     ),
-    caution && h('p', { class: 'caution' }, caution),
     sheet,
     lines,
     status,

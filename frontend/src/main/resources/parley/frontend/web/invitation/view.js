@@ -56,22 +56,13 @@ function invitationForm(picker, made) {
       const links = wholeNumber(values, 'links', LINKS_MAX);
       const people = wholeNumber(values, 'people', PEOPLE_MAX);
       const picked = picker.picked();
-      const groups = picked.length ? picked.map(group => group.name) : undefined; // older hosts refuse the field
-      const labels = readLabels(values.labels);
-      const body = { links, people, groups, days: Number(values.days) };
-      let caution;
-      const cards = await makeLinks(labels.length ? { ...body, labels } : body, { limited: true }).catch(error => {
-        if (error.reason !== 'UPGRADE_PENDING' || !labels.length) {
-          throw error;
-        }
-        caution = t('Parley is being upgraded, so the labels are only on this sheet.');
-        return makeLinks(body, { limited: true }, labels);
-      });
+      const groups = picked.map(group => group.name);
+      const body = { links, people, groups, labels: readLabels(values.labels), days: Number(values.days) };
+      const cards = await makeLinks(body, { limited: true });
       made();
       await handOver(
         cards.map(card => ({ ...card, groups: picked.map(titleOf) })),
         t('Anyone who has a link can join.'),
-        caution,
       );
     },
   );

@@ -16,7 +16,7 @@ import {
   waysBack,
   withdrawChosen,
 } from './manage.js';
-import { findMembers, isOrdinary, needsUpgrade } from './roster.js';
+import { findMembers, isOrdinary } from './roster.js';
 
 /** @typedef {import('./roster.js').Member} Member */
 /** @typedef {import('../group/memberships.js').Group} Group */
@@ -45,7 +45,7 @@ function batch(users) {
         rows.delete(user);
         row.remove();
       } catch (error) {
-        if (!(error instanceof Refused) || needsUpgrade(error)) {
+        if (!(error instanceof Refused)) {
           throw error;
         }
         problems.push(t('Couldn’t change {name}: {reason}', { name: user.name, reason: error.message }));
@@ -151,15 +151,13 @@ export async function confirmFor({ label, fields, prepare, change, look }, users
 
 /**
  * Creates the part of "Delete group" that lists who is in no other group, and offers to end their membership. Returns
- * null if there is nobody, or during an upgrade.
+ * null if there is nobody.
  *
  * @param {string} group
  */
 export async function leaversOf(group) {
-  const found = await findMembers({ group, noOtherGroup: true }, isOrdinary).catch(error =>
-    needsUpgrade(error) ? null : Promise.reject(error),
-  );
-  if (!found?.users.length) {
+  const found = await findMembers({ group, noOtherGroup: true }, isOrdinary);
+  if (!found.users.length) {
     return null;
   }
   const people = batch(found.users);

@@ -37,7 +37,7 @@ const ruleIn = values => Number(values.rule ?? 0);
  * @param {object} body
  */
 async function change(user, part, body) {
-  const changed = await call('PUT', path`/v1/users/${user.name}/${part}`, { body, optional: true });
+  const changed = await call('PUT', path`/v1/users/${user.name}/${part}`, { body });
   const { standing, membershipEnded, staff } = changed;
   Object.assign(user, { standing, membershipEnded, staff });
   meet([changed]);
@@ -303,8 +303,7 @@ function actionsFor(user) {
     promote: hasPassword && isMember && [t('Make administrator'), promote, t('Made administrator')],
     demote: isAdministrator && [t('Remove as administrator'), demote, t('Removed as administrator')],
     'password-link': !isAdministrator && [t('Link for a new password'), passwordLink],
-    'sign-out-member': isActive &&
-      community.hasScopes && [t('Sign out on all devices'), signOutEverywhere, t('Signed out on all devices')],
+    'sign-out-member': isActive && [t('Sign out on all devices'), signOutEverywhere, t('Signed out on all devices')],
     'remove-second-factor': user.hasSecondFactor &&
       !isAdministrator && [t('Remove second factor'), removeSecondFactor, t('Second factor removed')],
     'clear-profile': [t('Clear profile'), clearProfile, t('Profile cleared')],

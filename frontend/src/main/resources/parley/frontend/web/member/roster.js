@@ -49,9 +49,6 @@ KINDS.set('STAFF', { label: t('Staff'), has: user => user.staff })
  */
 export const isOrdinary = user => !user.staff && !user.standing;
 
-/** Returns whether a host of an older release prevents a call. @param {{outdated?: boolean, reason?: string}} error */
-export const needsUpgrade = error => error.outdated || error.reason === 'UPGRADE_PENDING';
-
 /**
  * Loads one page. It has former members and pending deletions only if the filter asks for them, or for a name.
  *
@@ -61,12 +58,9 @@ export const needsUpgrade = error => error.outdated || error.reason === 'UPGRADE
  */
 export async function loadMembers({ q, standing, group, noOtherGroup }, pageToken) {
   const kind = KINDS.get(standing);
-  const plain = { query: q, standing: kind?.standing, pageSize: 200, pageToken };
-  const address = `/v1/users${query({ ...plain, withGroups: true, group, noOtherGroup })}`;
+  const filter = { query: q, standing: kind?.standing, withGroups: true, group, noOtherGroup };
   /** @type {{users?: Member[], nextPageToken?: string}} */
-  const { users = [], nextPageToken } = await call('GET', address, { optional: true }).catch(error =>
-    needsUpgrade(error) && !group && !noOtherGroup ? call('GET', `/v1/users${query(plain)}`) : Promise.reject(error),
-  );
+  const { users = [], nextPageToken } = await call('GET', `/v1/users${query({ ...filter, pageSize: 200, pageToken })}`);
   const items = users.filter(kind?.has ?? (user => q || !hasLeft(user)));
   meet(items);
   return { items, next: nextPageToken };

@@ -5,7 +5,6 @@
  * `https://host/@bob`.
  */
 import { t } from '../i18n/translate.js';
-import { decodings } from './encoding.js';
 
 /**
  * @typedef {'follows' | 'lists' | 'mutes' | 'blocks'} Kind
@@ -22,6 +21,10 @@ import { decodings } from './encoding.js';
  * @property {boolean} keepNotifications
  */
 
+/** The library is large. With an absolute path, it is not among the files that every tab loads and saves. */
+const DETECTOR = '/my-data/jschardet-4.1.0.mjs';
+/** A list of names is too short to tell more encodings apart. */
+const ENCODINGS = ['utf-8', 'utf-8-sig', 'utf-16', 'windows-1252'];
 const MEGABYTES_MAX = 2;
 const ROWS_MAX = 10_000;
 const SEPARATORS = [',', ';', '\t', '|'];
@@ -125,22 +128,39 @@ function columns(records, kind) {
   return [address, title ?? beside, address + 2, address + 1];
 }
 
-/** Returns a file's {@link decodings}. Throws an error for the reader if it is too large or binary. @param {Blob} file */
-export async function readDecodings(file) {
+/** @param {Blob} blob @returns {Promise<string>} */
+async function decode(blob) {
+  const { detect } = await import(DETECTOR).catch(cause => {
+    throw new Error(t('That didn’t work. Reload the page, and try again.'), { cause });
+  });
+  const { encoding } = detect(new Uint8Array(await blob.arrayBuffer()), { detectEncodings: ENCODINGS });
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader(); // unlike TextDecoder, it follows a byte order mark
+    reader.onload = () => resolve(String(reader.result));
+    reader.onerror = () => reject(reader.error);
+    reader.readAsText(blob, encoding);
+  });
+}
+
+/** Returns a file's text. Throws an error for the reader if it is binary, too large or damaged. @param {Blob} file */
+export async function readText(file) {
   const bytesMax = MEGABYTES_MAX << 20;
-  const all = decodings(new Uint8Array(await file.slice(0, bytesMax).arrayBuffer()));
-  if (all[0].text.includes('\0')) {
+  const text = await decode(file.slice(0, bytesMax));
+  if (text.includes('\0')) {
     throw new Error(t('This isn’t a CSV file. Unpack a ZIP archive first, or save a spreadsheet as CSV.'));
   }
   if (file.size > bytesMax) {
     throw new Error(t('This file is larger than {limit} MB. Split it into smaller files.', { limit: MEGABYTES_MAX }));
   }
-  return all;
+  if (text.includes('\ufffd')) {
+    throw new Error(t('This file has characters that can’t be read. Save it as “CSV UTF-8”.'));
+  }
+  return text;
 }
 
 /** Reads a list of accounts. Throws an error for the reader if it is unreadable or empty. @param {Blob} file */
 export async function readCsv(file) {
-  const [{ text }] = await readDecodings(file);
+  const text = await readText(file);
   const records = parseCsv(text, cells => Number(cells.some(isFullAddress)) + Number(cells.some(parseAddress)));
   if (records.every(isHeader)) {
     throw new Error(t('This file lists no accounts.'));

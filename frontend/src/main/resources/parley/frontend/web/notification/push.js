@@ -75,16 +75,8 @@ async function subscribe({ pushManager }, key) {
 async function reportLanguage(always) {
   const key = `pushLanguage.${me()}`;
   if (always || language !== (recall(key) ?? 'en')) {
-    try {
-      await call('PATCH', path`/v1/users/${me()}/preferences`, { body: { deviceLocale: language }, optional: true });
-      remember(key, language);
-    } catch (error) {
-      const { outdated, status } = /** @type {{outdated?: boolean, status?: number}} */ (error);
-      // English notifications are better than none. The next visit tries again.
-      if (!outdated && status !== 412) {
-        throw error;
-      }
-    }
+    await call('PATCH', path`/v1/users/${me()}/preferences`, { body: { deviceLocale: language } });
+    remember(key, language);
   }
 }
 

@@ -42,11 +42,6 @@ import { requestsElement } from './follow-requests.js';
 
 const NAMED_MAX = 3;
 const FACES_MAX = 7;
-const NEWER_KINDS = [
-  '&withPostAlerts=true&withReportResults=true&withTimedEvents=true&withAnnouncements=true',
-  '&withSheets=true',
-  KNOWN_KINDS.map(kind => `&knownKinds=${kind}`).join(''),
-];
 
 /**
  * The kinds that are grouped into one line. Each has its sentence, and the name of its list of people.
@@ -324,18 +319,6 @@ function lineElement(line, isNew) {
 /** Tells screen readers what others see by the colour. */
 const unseenNew = () => h('span', { class: 'unseen' }, t('New:'), ' ');
 
-/**
- * Loads a page. Leaves out the newest parameters until the host knows the rest.
- *
- * @param {string} address
- * @param {string[]} parameters by release, oldest first
- * @returns {Promise<any>}
- */
-const loadPage = (address, parameters) =>
-  call('GET', address + parameters.join(''), { patience: Infinity, optional: parameters.length > 0 }).catch(error =>
-    error.outdated ? loadPage(address, parameters.slice(0, -1)) : Promise.reject(error),
-  );
-
 /** The view of all notifications, or of `replies` and mentions only. @param {{show?: string}} parameters */
 export function notificationsView({ show }) {
   const address = path`/v1/users/${me()}/notifications`;
@@ -358,10 +341,11 @@ export function notificationsView({ show }) {
         return element;
       },
       load: async (/** @type {{token?: string}} */ { token }) => {
-        const plain = address + query({ pageSize: 100, pageToken: token });
-        const page = await (show === 'replies'
-          ? loadPage(`${plain}&kinds=REPLY&kinds=MENTION`, [])
-          : loadPage(plain, NEWER_KINDS));
+        const kinds =
+          show === 'replies' ? { kinds: ['REPLY', 'MENTION'] } : { knownKinds: KNOWN_KINDS, withAnnouncements: true };
+        const page = await call('GET', address + query({ pageSize: 100, pageToken: token, ...kinds }), {
+          patience: Infinity,
+        });
         /** @type {{notifications?: Notice[], nextPageToken?: string}} */
         const { notifications = [], nextPageToken } = page;
         const people = notifications

@@ -1,5 +1,5 @@
 /** The settings for the reader's new posts and conversations. */
-import { knowsPolicies, publicTitle, refreshCommunity } from '../community.js';
+import { publicTitle, refreshCommunity } from '../community.js';
 import { choice, field, h } from '../dom.js';
 import { locale, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
@@ -50,13 +50,13 @@ export async function postingSettings() {
     t('Accept new conversations only from people I follow'),
     h('small', {}, t('Staff and administrators can still write to you. Existing conversations continue.')),
   );
-  const messages = knowsPolicies() && h('section', {}, h('h2', {}, t('Messages')), limitTalks);
+  const messages = h('section', {}, h('h2', {}, t('Messages')), limitTalks);
   const section = h(
     'section',
     { 'data-posting': true },
     h('h2', {}, t('New posts')),
     language,
-    knowsPolicies() && field(t('Who can quote'), h('select', { name: 'quotePolicy' }, quoters)),
+    field(t('Who can quote'), h('select', { name: 'quotePolicy' }, quoters)),
     unlisted,
     followersOnly,
   );

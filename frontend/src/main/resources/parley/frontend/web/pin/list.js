@@ -46,8 +46,8 @@ export function withPins({ feed, end }, owner) {
 
   const refresh = inTurn(async () => {
     const address = path`/v1/pins/${owner}` + query({ viewer: me() });
-    // Hosts of older releases have no pins. After any other failure, the next refresh asks again.
-    const answer = await call('GET', address, { optional: true }).catch(() => undefined);
+    // After a failure, the next refresh asks again.
+    const answer = await call('GET', address).catch(() => undefined);
     if (answer) {
       const { posts = [] } = answer;
       await meetPosts(posts);

@@ -14,7 +14,7 @@ export class PolicyChoice {
 
   button = h('button', {
     type: 'button',
-    class: 'link if-policies',
+    class: 'link',
     'data-action': 'choose-policy',
     'aria-haspopup': 'dialog',
     onclick: () => this.#choose().catch(error => say(error.message)),

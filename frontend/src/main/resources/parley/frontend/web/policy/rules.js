@@ -1,5 +1,4 @@
 /** Explains who can reply to a post, edit it and quote it. The hosts decide, and a loaded post gives only a hint. */
-import { communityKnown, knowsPolicies } from '../community.js';
 import { h, icon, say } from '../dom.js';
 import { explain } from '../i18n/errors.js';
 import { t } from '../i18n/translate.js';
@@ -55,8 +54,7 @@ export function ruleSentence({ closed, policy }) {
  * @returns {Promise<ReplyRule | undefined>}
  */
 export async function loadRule(index) {
-  await communityKnown();
-  if (me() && knowsPolicies()) {
+  if (me()) {
     return call('GET', path`/v1/users/${me()}/reply-rules/${index}`, { patience: 0 }).catch(() => undefined);
   }
 }

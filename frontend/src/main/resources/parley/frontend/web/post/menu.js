@@ -102,7 +102,7 @@ function policyItem(post, article) {
     load('policy')
       .then(module => module.changePolicies(post, article))
       .catch(error => say(error.message));
-  return title ? menuItem('change-policy', 'people', title, change, { class: 'if-policies' }) : null;
+  return title ? menuItem('change-policy', 'people', title, change) : null;
 }
 
 /** @param {Post} post @param {() => void} correct */

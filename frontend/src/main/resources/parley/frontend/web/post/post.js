@@ -260,13 +260,8 @@ export const postElement = withPlaceholder(createPost);
 export function postsFrom(address, { withParents, ...more } = {}, extra = () => {}) {
   return async ({ before, after, oldest, size = 30 }) => {
     const range = { 'range.before': before, 'range.after': after, 'range.oldest': oldest };
-    const plain = address + query({ ...more, pageSize: size, ...range });
-    // Hosts up to release 0.3 cannot add the authors, and those up to 1.0 cannot add the parents.
-    const whole = `${plain}&withUsers=true${withParents ? '&withParents=true' : ''}`;
-    const answer = await call('GET', whole, { patience: Infinity, optional: true }).catch(
-      (/** @type {{outdated?: boolean}} */ error) =>
-        error.outdated ? call('GET', plain, { patience: Infinity }) : Promise.reject(error),
-    );
+    const parameters = { ...more, pageSize: size, ...range, withUsers: true, withParents };
+    const answer = await call('GET', address + query(parameters), { patience: Infinity });
     const { posts = [], parents = [], users, nextPageToken } = answer;
     meet(users);
     await meetPosts([...posts, ...parents]);

@@ -68,8 +68,7 @@ export function showOnce(title, ...content) {
 /** @param {object} body @returns {Promise<{token: string}>} */
 export async function requestToken(body) {
   // After a lost answer, a retry would leave two tokens that look alike.
-  const send = () =>
-    call('POST', path`/v1/users/${me()}/script-tokens`, { body, limited: true, optional: true, patience: -1 });
+  const send = () => call('POST', path`/v1/users/${me()}/script-tokens`, { body, limited: true, patience: -1 });
   try {
     return await send();
   } catch (error) {

@@ -71,12 +71,7 @@ function update(mine, values, pictures) {
   };
   const address = path`/v1/users/${mine.name}`;
   const texts = { displayName, about, keepDisplayName: displayName === undefined, keepAbout: about === undefined };
-  // Hosts of release 1.1 and older cannot keep a text.
-  return call('PATCH', address, { body: { ...texts, ...others }, optional: true }).catch(error =>
-    error.outdated
-      ? call('PATCH', address, { body: { displayName: values.displayName, about: values.about, ...others } })
-      : Promise.reject(error),
-  );
+  return call('PATCH', address, { body: { ...texts, ...others } });
 }
 
 /** Creates the editor, with the changes that the reader has left unsaved. @param {User} mine */

@@ -31,7 +31,7 @@ import { fieldList, headerPicture } from './details.js';
 /** The lists other than posts, by the `show` of the address. @type {Record<string, (name: string) => List>} */
 const LISTS = {
   media: name => mediaFeed(path`/v1/users/${name}/posts`, 'ACCOUNT'),
-  pictures: name => LISTS.media(name), // the address of earlier releases
+  pictures: name => LISTS.media(name), // stored links and bookmarks have this address
   following: name => ({
     feed: peopleFeed(
       t('People {name} follows', { name: displayName(name) }),

@@ -53,17 +53,14 @@ async function isOwnOrigin(origin) {
   return origin === location.origin || ((await cluster()).hosts ?? []).some(hasOrigin);
 }
 
-/** Returns the quotable post at an address; undefined for any other address, or if the cluster cannot quote yet. @param {string} address */
+/** Returns the quotable post at an address; undefined for any other address. @param {string} address */
 async function quotableAt(address) {
   const [, origin, index] = address.match(POST_ADDRESS) ?? [];
   if (!index || !(await isOwnOrigin(origin))) {
     return undefined;
   }
   try {
-    const [post] = await Promise.all([
-      readPost(index),
-      call('GET', path`/v1/posts/${index}/quotes` + query({ pageSize: 1 }), { optional: true }),
-    ]);
+    const post = await readPost(index);
     return post.group || post.followersOf || !mayQuote(post) ? undefined : post;
   } catch (error) {
     return /** @type {{status?: number}} */ (error).status ? undefined : Promise.reject(error);

@@ -14,7 +14,7 @@ import { ruleList } from './rules.js';
  * @typedef {object} AuditEntry
  * @property {string} by
  * @property {string} text in English
- * @property {string} [action] older hosts send none
+ * @property {string} [action]
  * @property {string} [user]
  * @property {boolean} [membershipEnded]
  * @property {string} [group]
@@ -22,7 +22,7 @@ import { ruleList } from './rules.js';
  * @property {string} [readers]
  * @property {string} [joiners]
  * @property {{links: number, people?: number, groups?: string[]}} [invitation]
- * @property {Changes} [changes] older hosts send none
+ * @property {Changes} [changes]
  * @property {number[]} [changedRules]
  * @property {number} [retentionDays]
  * @property {string} [restoredTime]

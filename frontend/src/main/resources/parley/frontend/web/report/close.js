@@ -31,11 +31,8 @@ export async function closeReport(index, isActedOn) {
     if (!result) {
       throw new Error(t('Choose a result.'));
     }
-    const closed = await unlessGone(call('DELETE', path`/v1/reports/${index}` + query({ result })));
-    outcome =
-      closed && closed.result !== result
-        ? t('Closed. Nobody was told, because an upgrade is in progress.')
-        : t('report|Closed');
+    await unlessGone(call('DELETE', path`/v1/reports/${index}` + query({ result })));
+    outcome = t('report|Closed');
   }
   await ask(t('Close this report?'), fields, t('Close report'), send, 'primary');
   return outcome;

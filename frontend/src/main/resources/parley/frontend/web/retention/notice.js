@@ -9,13 +9,12 @@ import { formatNumber, until } from '../text.js';
 /** @typedef {{community?: Rule, group?: Rule, suspension?: string}} Retention */
 
 /**
- * Reads the rules. Resolves with nothing if the host is older, or does not answer: the page has its own notice for that.
+ * Reads the rules. Resolves with nothing if the host does not answer: the page has its own notice for that.
  *
  * @param {string} [group]
  * @returns {Promise<Retention | undefined>}
  */
-export const readRetention = group =>
-  call('GET', `/v1/retention${query({ group })}`, { optional: true }).catch(() => undefined);
+export const readRetention = group => call('GET', `/v1/retention${query({ group })}`).catch(() => undefined);
 
 /** @param {string} [suspension] */
 export const isSuspended = (suspension = 'SUSPENSION_UNSPECIFIED') => suspension !== 'SUSPENSION_UNSPECIFIED';

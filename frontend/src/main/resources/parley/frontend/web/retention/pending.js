@@ -149,12 +149,12 @@ function row(deletion, isPaused) {
   );
 }
 
-/** Creates the list of the deletions that the reader may see. It is empty without any, and on older hosts. */
+/** Creates the list of the deletions that the reader may see. It is empty without any. */
 export async function pendingDeletions(onlyGroups = false) {
   /** @type {{deletions?: Deletion[], suspension?: string, nextPageToken?: string, problem?: string}} */
-  const page = await call('GET', `/v1/pending-deletions?pageSize=${LISTED_MAX}`, { optional: true }).catch(error =>
-    error.outdated || error.reason === 'UPGRADE_PENDING' ? {} : { problem: error.message },
-  );
+  const page = await call('GET', `/v1/pending-deletions?pageSize=${LISTED_MAX}`).catch(error => ({
+    problem: error.message,
+  }));
   const shown = (page.deletions ?? []).filter(one => one.group || !onlyGroups);
   if (!shown.length) {
     return page.problem ? h('p', { class: 'problem' }, page.problem) : '';

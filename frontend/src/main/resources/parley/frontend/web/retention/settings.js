@@ -114,7 +114,7 @@ function ruleForm(retention, group, redraw) {
   );
 }
 
-/** Creates the settings of the community's rule, or of a group's. They stay hidden on older hosts. @param {string} [group] */
+/** Creates the settings of the community's rule, or of a group's. @param {string} [group] */
 export function retentionSection(group) {
   const element = h('section', { 'data-settings': 'retention', hidden: true });
   async function redraw() {

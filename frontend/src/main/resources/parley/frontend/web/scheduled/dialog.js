@@ -26,8 +26,8 @@ function chosenTime(input) {
   return time.toISOString();
 }
 
-/** Returns how long a sign-up sheet lasts, or throws. @param {string} publishTime @param {string} endTime */
-function sheetSeconds(publishTime, endTime) {
+/** Throws if a sign-up sheet would be too short or too long. @param {string} publishTime @param {string} endTime */
+function checkSheetEnd(publishTime, endTime) {
   const seconds = Math.round((Date.parse(endTime) - Date.parse(publishTime)) / 1_000);
   if (seconds < SHEET_SECONDS_MIN) {
     throw wrong(
@@ -39,21 +39,6 @@ function sheetSeconds(publishTime, endTime) {
   } else if (!(seconds <= SHEET_SECONDS_MAX)) {
     throw wrong('openUntil', t('The deadline must be in the future, within a year.'));
   }
-  return seconds;
-}
-
-/**
- * Turns the end of a sign-up sheet into a duration, because hosts of release 1.4 read only that.
- *
- * @param {import('../poll/editor.js').NewPoll | undefined} poll
- * @param {string} publishTime
- */
-function pollAt(poll, publishTime) {
-  if (!poll?.sheet?.endTime) {
-    return poll;
-  }
-  const { endTime, ...sheet } = poll.sheet;
-  return { ...poll, sheet, durationSeconds: sheetSeconds(publishTime, endTime) };
 }
 
 /** @param {string} message */
@@ -82,7 +67,9 @@ export function schedule(post) {
   const time = timeInput(Date.now() + HOUR_MS);
   async function save() {
     const publishTime = chosenTime(time);
-    Object.assign(body.post, { poll: pollAt(post.poll, publishTime) });
+    if (post.poll?.sheet?.endTime) {
+      checkSheetEnd(publishTime, post.poll.sheet.endTime);
+    }
     showTime(await call('POST', '/v1/scheduled', { body: { ...body, publishTime }, limited: true }));
   }
   return ask(t('Schedule post'), [field(t('Date and time'), time)], t('verb|Schedule'), save, 'primary');
@@ -107,21 +94,14 @@ export function edit(address, post, present, isDraft) {
   function replace(publishTime, keepPublishTime, sheetEndTime) {
     const body = { publishTime, text: text.value, warning: warning.value.trim(), sheetEndTime };
     const keeps = { keepPublishTime, keepText: isUnchanged(text), keepWarning: isUnchanged(warning) };
-    // Hosts of release 1.1 replace all three, and those of 1.0 can only move a post.
-    return call('PUT', address, { body: { ...body, ...keeps }, optional: true })
-      .catch(error => (error.outdated ? call('PUT', address, { body }) : Promise.reject(error)))
-      .catch(error => {
-        throw error.status === 405
-          ? new Error(t('Not all hosts run this release yet: until then you can’t edit posts.'))
-          : error;
-      });
+    return call('PUT', address, { body: { ...body, ...keeps } });
   }
   async function save() {
     const kept = isUnchanged(time) && present; // the field has no seconds
     const publishTime = kept || chosenTime(time);
     const newEnd = isUnchanged(end) ? undefined : chosenTime(end);
     if (oldEnd) {
-      sheetSeconds(publishTime, newEnd ?? oldEnd);
+      checkSheetEnd(publishTime, newEnd ?? oldEnd);
     }
     const saved = await ([text, warning, end].every(isUnchanged)
       ? kept || call('PATCH', address, { body: { publishTime } })

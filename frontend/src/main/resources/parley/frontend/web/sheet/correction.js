@@ -63,10 +63,10 @@ export function optionFields(options) {
 /** @param {import('./state.js').SheetState} state @param {import('../post/post.js').Content} post */
 export function correct(state, post) {
   const shown = state.poll;
-  const { correctable, endedEarly } = shown.sheet;
+  const { endedEarly } = shown.sheet;
   const text = h('textarea', { name: 'text', rows: '3', dir: 'auto' }, textOf(post));
   const event = eventFields(shown.sheet.event);
-  const end = correctable && !endedEarly ? endField(event.start, shown.endTime) : undefined;
+  const end = endedEarly ? undefined : endField(event.start, shown.endTime);
   const options = optionFields(shown.options);
   const reminder = reminderSwitch(Boolean(shown.sheet.reminds));
   const read = () => ({ text: text.value, endTime: end?.read(), reminds: reminder.firstChild.checked });
@@ -110,12 +110,12 @@ export function correct(state, post) {
   }
 
   const fields = [
-    correctable && post.author === me() && field(t('Text'), text),
+    post.author === me() && field(t('Text'), text),
     event.element,
-    correctable && options.element,
+    options.element,
     end?.element,
     post.group && shown.sheet.waitingList && !endedEarly && reminder,
     h('p', { class: 'muted' }, t('A change notifies everyone who has answered.')),
   ];
-  return ask(correctable ? t('Edit sign-up') : t('Time and location'), fields, t('Save'), send, 'primary');
+  return ask(t('Edit sign-up'), fields, t('Save'), send, 'primary');
 }

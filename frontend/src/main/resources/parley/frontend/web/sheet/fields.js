@@ -103,7 +103,6 @@ export class SheetFields {
       places: placesIn(this.#list).map(input => Number(input.value)),
       event: this.#event.read(),
       endTime: this.#end.isChosen() ? this.#end.read() : undefined,
-      // Older hosts refuse these fields, so they are absent unless they are needed.
       severalPeople: this.#severalPeople.firstChild.checked || undefined,
       noReminder: !this.#reminder.firstChild.checked || undefined,
       repeat: this.#repeat.read(),

@@ -15,7 +15,6 @@ import { me, tell } from '../session.js';
  * @property {boolean} [isFinal]
  * @property {boolean} [cancelled]
  * @property {boolean} [endedEarly]
- * @property {boolean} [correctable]
  * @property {boolean} [ownAnswerOutdated]
  * @property {boolean} [mayWithdraw]
  * @property {boolean} [organizes]
@@ -86,10 +85,9 @@ export class SheetState {
     return this.isOpen || (this.mayWithdraw && offered.length > 1 && offered.includes(position));
   }
 
-  /** @returns {Person[]} those in the reader's answer. An older host names only her choices */
+  /** @returns {Person[]} those in the reader's answer */
   get people() {
-    const { sheet, ownChoices: choices } = this.poll;
-    return sheet.ownPeople?.length ? sheet.ownPeople : choices?.length ? [{ choices }] : [];
+    return this.poll.sheet.ownPeople ?? [];
   }
 
   /** The options in which any of her people has a place or waits. */

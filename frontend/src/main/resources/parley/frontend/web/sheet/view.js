@@ -151,13 +151,13 @@ function optionRow(state, position, lang) {
 function toolRow(state, post, withdraw) {
   const isAuthor = post.author === me();
   const sheet = () => state.poll.sheet;
-  // A live post and an older host do not name the reader's rights.
+  // A live post does not name the reader's rights.
   const organizes = () => isAuthor || Boolean(sheet().organizes);
   const managesAnswers = () => isAuthor || Boolean(sheet().managesAnswers);
   const mayChange = () => organizes() && !(sheet().isFinal || sheet().cancelled);
   const mayWrite = () => mayChange() && !(post.threadClosed || (isAuthor && element.closest('[data-no-replies]')));
   const mayRemind = () => mayWrite() && state.isOpen;
-  const mayRemove = () => mayWrite() && managesAnswers() && Boolean(sheet().correctable);
+  const mayRemove = () => mayWrite() && managesAnswers();
   const showNames = () => showAnswers(state, { maySave: managesAnswers(), mayRemove: mayRemove() });
   const edit = () => correct(state, post);
   const date = () => /** @type {series.SeriesDate} */ (sheet().series);
@@ -187,12 +187,11 @@ function toolRow(state, post, withdraw) {
       () => remindUnnamed(state),
       () => mayRemind() && !managesAnswers(),
     ],
-    ['correct-sheet', 'write', t('Edit sign-up'), edit, () => mayWrite() && sheet().correctable],
-    ['change-event', 'write', t('Time and location'), edit, () => mayWrite() && !sheet().correctable],
+    ['correct-sheet', 'write', t('Edit sign-up'), edit, mayWrite],
     ['change-following', 'calendar', t('Change this and all following'), changeFollowing, () => organizes() && date()],
     ['all-dates', 'list', t('All dates'), showDates, date],
     ['end-sheet', 'lock', t('Close answers'), () => endEarly(state), () => organizes() && state.isOpen],
-    ['cancel-sheet', 'block', t('Cancel event'), () => cancel(state), () => mayChange() && sheet().correctable],
+    ['cancel-sheet', 'block', t('Cancel event'), () => cancel(state), mayChange],
     ['end-series', 'remove', t('End the series'), () => series.end(date()), () => organizes() && date()],
     ['use-again', 'boost', t('Use again'), () => startDraft(nextDraft(post, state.poll)), () => organizes() && !date()],
   ];

@@ -1,14 +1,5 @@
 /** Draws everything around the view: the title, the navigation with its counts, the connection notice and the theme. */
-import {
-  access,
-  administers,
-  community,
-  isClosed,
-  knowsPolicies,
-  maySignUp,
-  publicTitle,
-  toDecide,
-} from '../community.js';
+import { access, administers, community, isClosed, maySignUp, publicTitle, toDecide } from '../community.js';
 import { badge, drawCount, h, icon } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { inbox } from '../inbox.js';
@@ -108,7 +99,6 @@ function drawCommunity() {
   classList.toggle('starting', !shown);
   classList.toggle('administers', administers());
   classList.toggle('administered', community.administrators?.length > 0);
-  classList.toggle('knows-policies', knowsPolicies());
   part('.brand bdi').textContent = communityName();
   drawLogo();
   for (const line of document.querySelectorAll('[data-audience]')) {

@@ -27,18 +27,16 @@ export const mayPostToEveryone = () => readerIsOfficial() || !current().onlyStaf
 export const reservationWords = settings =>
   SETTINGS.filter(({ name }) => name in settings).map(({ name, on, off }) => (settings[name] ? on : off));
 
-/** Creates the fields for both settings; none until all hosts know staff. */
+/** Creates the fields for both settings. */
 export function reservationFields() {
-  const boxes = SETTINGS.filter(({ name }) => name in current()).map(({ name, on }) =>
-    choice({ type: 'checkbox', name, checked: current()[name] }, on),
-  );
+  const boxes = SETTINGS.map(({ name, on }) => choice({ type: 'checkbox', name, checked: current()[name] }, on));
   const hint = t(
     'Staff, such as teachers, have a badge and can invite people to their groups. Appoint them under Members. Administrators have the same rights.',
   );
   /** @type {HTMLInputElement[]} */
   const inputs = boxes.map(box => box.firstChild);
   return {
-    fields: boxes.length ? [h('p', { class: 'muted' }, hint), ...boxes] : [],
+    fields: [h('p', { class: 'muted' }, hint), ...boxes],
     /** Sends only what the reader has changed. @param {(changes: Reservations) => Promise<void>} send */
     async save(send) {
       const changed = inputs.filter(input => input.checked !== input.defaultChecked);

@@ -1,5 +1,5 @@
 /** The parts of Upcoming with which the reader creates and deletes secret addresses for calendar apps. */
-import { community, knowsCalendars } from '../community.js';
+import { community } from '../community.js';
 import { actionButton, ask, h } from '../dom.js';
 import { locale, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
@@ -41,9 +41,6 @@ async function create() {
 
 /** Returns the button that creates an address, and the section that lists them. */
 export async function calendarParts() {
-  if (!knowsCalendars()) {
-    return {};
-  }
   /** @type {{tokens?: import('../preferences/script-tokens.js').ScriptToken[]}} */
   const { tokens = [] } = await call('GET', path`/v1/users/${me()}/tokens`);
   const rows = tokens.filter(isCalendar).map(token => tokenRow(token, redraw));

@@ -2,7 +2,7 @@
  * Learns whether the navigation links to Upcoming. It loads once somebody uses the page, and has no timer, so neither
  * opening the page nor an idle tab costs a request.
  */
-import { access, knowsCalendars } from '../community.js';
+import { access, community } from '../community.js';
 import { call, path } from '../net.js';
 import { hear, me, tell, token } from '../session.js';
 import { remember } from '../storage.js';
@@ -22,7 +22,7 @@ export function noteUpcoming(hasEntries) {
 }
 
 function refresh() {
-  if (token() && access() === 'reader' && knowsCalendars() && Date.now() - askedMs >= FRESH_MS) {
+  if (token() && community.standing && access() === 'reader' && Date.now() - askedMs >= FRESH_MS) {
     const asked = ++version;
     askedMs = Date.now();
     call('GET', path`/v1/users/${me()}/upcoming?any=true`).then(

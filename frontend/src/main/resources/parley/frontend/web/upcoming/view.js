@@ -21,15 +21,7 @@ const BUTTONS_MAX = 6;
 /** @param {{group?: string, past?: boolean}} filter @returns {Promise<Page>} */
 async function loadPage(filter) {
   const address = path`/v1/users/${me()}/upcoming`;
-  const loading = call('GET', address + query({ withSeries: true, withPolls: true, ...filter }), {
-    optional: true,
-  }).catch(error => {
-    if (!(error.outdated || error.reason === 'UPGRADE_PENDING')) {
-      throw error;
-    }
-    // Hosts of release 1.4 know none of these parameters.
-    return filter.past ? {} : call('GET', address);
-  });
+  const loading = call('GET', address + query({ withSeries: true, withPolls: true, ...filter }));
   /** @type {[Page, unknown]} */
   const [page] = await Promise.all([loading, groupsKnown()]);
   if (!filter.group) {
