@@ -29,7 +29,7 @@ class MessageCommandTest extends ClusterCommandTest {
   @Test
   void conversationIsNewUntilItIsShown() {
     run("message ben").assertSays(0, "ben has no messages yet", "parley message ben --to NAME");
-    String talk = send("anna --to ben,cleo Are you coming? --json");
+    String talk = send("anna --to ben,cleo -- Are you coming? --json");
     String answer = send("cleo --in " + talk + " Yes");
     assertThat(lines("message ben")).containsExactly(talk + " with anna, cleo (new): cleo: Yes");
     assertThat(lines("message ben --json"))
