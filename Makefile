@@ -9,7 +9,7 @@ ACCEPTANCE = $(JAVA) -XX:+UseSerialGC -cp "target/acceptance/lib/*"
 UTF8_OUTPUT := -Dstdout.encoding=UTF-8 -Dsun.stdout.encoding=UTF-8
 LAB = $(ACCEPTANCE) $(UTF8_OUTPUT) -Xmx1g $(LAB_OPTIONS) -Djava.awt.headless=true parley.acceptance.cluster.Laboratory
 TRACE := acceptance/src/main/resources/parley/acceptance/load/college-messages.txt.gz
-VERSION = $(shell sed -n 's|^ *<parley.release>\(.*\)</parley.release>|\1|p' pom.xml)
+VERSION = $(shell sed -n 's|^ *<revision>\(.*\)</revision>|\1|p' pom.xml)
 # Where ip and iptables are: su leaves root without it.
 export PATH := $(PATH):/usr/sbin:/sbin
 # Made for other programs, they keep some JVMs from starting, and print lines into the output of others.

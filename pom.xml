@@ -6,7 +6,7 @@
 
   <groupId>parley</groupId>
   <artifactId>parley</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Parley</name>
   <description>A timeline service on three machines that keeps working whatever breaks.</description>
@@ -20,9 +20,6 @@
     <module>frontend</module>
     <module>client/library</module>
     <module>client/cli</module>
-    <!-- Programs depend on these two as jars, so they cannot list the modules in their folders. -->
-    <module>proto</module>
-    <module>client</module>
     <module>scripts/distribution</module>
     <module>acceptance</module>
   </modules>
@@ -30,8 +27,8 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- What packages and programs report. Maven's version stays, because programs depend on the library by it. -->
-    <parley.release>1.5</parley.release>
+    <!-- The release: the version of all jars and packages. Maven accepts only this name for it. -->
+    <revision>1.5</revision>
     <!-- Only for make lint, so that a new JDK's warnings never stop a user's build. -->
     <parley.failOnWarning>true</parley.failOnWarning>
     <!-- scripts/distribution puts all jars here; scripts/ starts from it. -->
@@ -157,11 +154,6 @@
       </dependency>
       <dependency>
         <groupId>parley</groupId>
-        <artifactId>parley-proto</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>parley</groupId>
         <artifactId>parley-coordinator</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -208,11 +200,6 @@
         <artifactId>parley-cli</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>parley</groupId>
-        <artifactId>parley-client</artifactId>
-        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.protobuf</groupId>
@@ -577,15 +564,12 @@
           <version>3.5.1</version>
           <configuration>
             <archive>
-              <!-- It would name Maven's version, and not the release. -->
+              <!-- Its copy of the POM would name a property instead of the version. -->
               <addMavenDescriptor>false</addMavenDescriptor>
               <manifest>
                 <!-- What processes and commands say of their version. -->
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
-              <manifestEntries>
-                <Implementation-Version>${parley.release}</Implementation-Version>
-              </manifestEntries>
             </archive>
           </configuration>
         </plugin>

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Freezes the interfaces and the stored data of a release, for the tests named Released*.
+# Freezes the interfaces and the stored data of the last release, for the tests named Released*.
 # First add the release to the table in design/operators/releases.md. Files that are frozen already never change.
+# Stored data stays for every release, and interfaces only for the last one.
 # The release runs briefly on the ports of make run.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-number=${1:?usage: freeze_release.sh NUMBER}
-home=$(acceptance/build_release.sh "$number")
+home=$(acceptance/build_release.sh)
+number=${home##*/}
 api=$PWD/acceptance/src/test/resources/released/$number
 data=$PWD/timeline-service/src/test/resources/released/$number
 conf=$home/zk-conf/local
@@ -78,4 +79,5 @@ mkdir -p "$api" "$data"
 [ -e "$data/data.zip" ] || freeze_data
 [ -e "$data/outcomes.txt" ] || freeze_outcomes
 [ -e "$api/metrics.txt" ] || freeze_metrics
-echo "Release $number is frozen. Commit $api and $data."
+find "${api%/*}" -mindepth 1 -maxdepth 1 ! -name "$number" -exec rm -r {} +
+echo "Release $number is frozen. Commit ${api%/*} and $data."

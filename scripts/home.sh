@@ -80,6 +80,8 @@ find_program() {
   [[ -d $lib ]] || lib=$home/target/parley/lib
   jars=("$lib/parley-$1"-*.jar)
   [[ -e ${jars[0]} ]] || die "there are no jars in $lib; run make first"
+  # Java would mix their classes.
+  ((${#jars[@]} == 1)) || die "$lib has the jars of several releases; delete that folder, and unpack the release again"
 }
 
 # Sets archive_flags, with which a JVM starts from the archive of its classes, in half the time. They are empty if there is

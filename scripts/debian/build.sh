@@ -22,7 +22,6 @@ rm -rf "$share"/scripts/{container,debian,distribution,install_tools.sh,run_loca
 # parley setup and operators edit these files, so they must not be conffiles: dpkg would offer to replace them. postinst copies them.
 cp "$home"/zk-conf/{zoo.cfg,parley.conf} "$here/sudoers" "$share/defaults"
 cp -rH "$home/README.md" "$here/../../design" "$root/usr/share/doc/parley"
-"$here/add_moved_pages.sh" "$root/usr/share/doc/parley/design"
 cp "$here/parley.service" "$root/lib/systemd/system"
 ln -s ../share/parley/scripts/parley "$root/usr/bin/parley"
 ln -s /etc/parley "$share/zk-conf"

@@ -15,8 +15,6 @@ home=${1:?$usage}
 version=${2:?$usage}
 package=${3:?$usage}
 
-scripts/debian/add_moved_pages.sh "$home/design"
-
 # Everybody may read what is unpacked, whatever the umask of the build was. Cluster keys stay out.
 tar -czf "$package.tar.gz" --owner=0 --group=0 --mode=u=rwX,go=rX \
   --transform "s|^parley|parley-$version|" \

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Adds the built library to a Maven repository under a release's number, with sources and Javadoc. `make dist` calls this.
+# Adds the built library to a Maven repository, with sources and Javadoc. `make dist` calls this.
 #
 #   maven_repository.sh VERSION FOLDER
 set -euo pipefail
@@ -10,7 +10,6 @@ repository=$(readlink -m "${2:?$usage}")
 cd "$(dirname "$0")/../.."
 
 jdk=${JAVA_HOME:+$JAVA_HOME/bin/}
-built=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -20,14 +19,15 @@ add_pom() {
   rm -rf "$folder"
   mkdir -p "$folder"
   stem=$folder/$1-$version
-  sed "s|<version>$built</version>|<version>$version</version>|" "$2/pom.xml" >"$stem.pom"
+  # A program's build cannot find a parent whose version is a property.
+  sed "s|\${revision}|$version|" "$2/pom.xml" >"$stem.pom"
 }
 
 # add_module ARTIFACT MODULE SOURCE_FOLDER...
 add_module() {
   local sources=$work/$1/sources pages=$work/$1/javadoc folder
   add_pom "$1" "$2"
-  cp "$2/target/$1-$built.jar" "$stem.jar"
+  cp "$2/target/$1-$version.jar" "$stem.jar"
 
   mkdir -p "$sources"
   for folder in "${@:3}"; do

@@ -6,7 +6,7 @@
   <parent>
     <groupId>parley</groupId>
     <artifactId>parley</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -43,11 +43,6 @@
     <dependency>
       <groupId>parley</groupId>
       <artifactId>parley-cli</artifactId>
-    </dependency>
-    <!-- Its empty jars replace the full ones of an older release that was unpacked in the same folder. -->
-    <dependency>
-      <groupId>parley</groupId>
-      <artifactId>parley-client</artifactId>
     </dependency>
   </dependencies>
 

@@ -102,10 +102,7 @@ groups:
           summary: "The clients of {{ $labels.instance }} read too slowly; soon those that hold most are disconnected."
 
       - alert: ParleyCertificateExpires
-        # Hosts of older releases report no threshold, and get 14 days.
-        expr: >-
-          parley_certificate_expiry_timestamp_seconds - time()
-          < (parley_certificate_warning_seconds or parley_certificate_expiry_timestamp_seconds * 0 + 14 * 86400)
+        expr: parley_certificate_expiry_timestamp_seconds - time() < parley_certificate_warning_seconds
         for: 1h
         labels: {severity: warning}
         annotations:

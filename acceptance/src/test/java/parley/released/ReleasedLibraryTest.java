@@ -7,38 +7,70 @@ import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import javassist.CtClass;
 import javassist.Modifier;
 import javassist.NotFoundException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import parley.testing.Release;
-import parley.testing.Sampled;
 
-/** Programs that use the library of any release still compile and link, as japicmp judges it. */
+/**
+ * Programs that use the library of the last release still compile and link, as japicmp judges it.
+ */
 class ReleasedLibraryTest {
+  /**
+   * These constructors of release 1.5 only kept older shapes. Each has its number of parameters.
+   */
+  private static final Set<String> REMOVED =
+      Set.of(
+          "parley.client.ClusterStatus of 4: CONSTRUCTOR_REMOVED",
+          "parley.client.ClusterStatus of 5: CONSTRUCTOR_REMOVED",
+          "parley.client.ClusterStatus of 6: CONSTRUCTOR_REMOVED",
+          "parley.client.ClusterStatus of 7: CONSTRUCTOR_REMOVED",
+          "parley.client.ClusterStatus$Backups of 4: CONSTRUCTOR_REMOVED",
+          "parley.client.ClusterStatus$Host of 6: CONSTRUCTOR_REMOVED",
+          "parley.client.ClusterStatus$Replica of 10: CONSTRUCTOR_REMOVED",
+          "parley.client.ClusterStatus$Replica of 11: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.ClientOptions of 4: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Accounts$Account of 4: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Accounts$Account of 5: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Community$Settings of 6: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Community$Settings of 8: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Community$Settings of 9: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Community$Settings of 10: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Community$Overview of 6: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Community$Member of 2: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Community$Member of 3: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Community$Member of 4: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Community$Invitation of 8: CONSTRUCTOR_REMOVED",
+          "parley.client.v1.Picture of 5: CONSTRUCTOR_REMOVED");
+
   @TempDir Path folder;
 
-  @ParameterizedTest
-  @MethodSource(Release.ALL)
-  @Sampled
-  void libraryIsCompatible(Release release) throws Exception {
+  @Test
+  void libraryIsCompatible() throws Exception {
+    Release release = Release.last();
     assertThat(breaks(release.copy("library.jar", folder), today()))
         .as("incompatible changes of the library since %s", release)
-        .isEmpty();
+        .isSubsetOf(REMOVED);
   }
 
   @Test
-  void goingBackToTheFirstReleaseWouldBeNoticed() throws Exception {
-    assertThat(breaks(today(), Release.all().get(0).copy("library.jar", folder)))
+  void removedClassIsNoticed() throws Exception {
+    Path smaller = SignatureJar.write(folder.resolve("smaller.jar"));
+    try (FileSystem jar = FileSystems.newFileSystem(smaller)) {
+      Files.delete(jar.getPath("parley/client/v1/Talks.class"));
+    }
+    assertThat(breaks(today(), smaller))
         .contains(
-            "parley.client.v1.Talks: CLASS_REMOVED",
-            "parley.client.v1.ParleyClient.talks: METHOD_REMOVED");
+            "parley.client.v1.Talks: CLASS_REMOVED", "parley.client.v1.Talks.send: METHOD_REMOVED");
   }
 
   private Path today() throws Exception {
@@ -59,7 +91,8 @@ class ReleasedLibraryTest {
       add(name, type, breaks);
       add(name, type.getSuperclass(), breaks);
       type.getInterfaces().forEach(each -> add(name, each, breaks));
-      type.getConstructors().forEach(each -> add(name, each, breaks));
+      type.getConstructors()
+          .forEach(each -> add(name + " of " + each.getParameters().size(), each, breaks));
       type.getMethods().forEach(each -> add(name + "." + each.getName(), each, breaks));
       type.getFields().forEach(each -> add(name + "." + each.getName(), each, breaks));
     }

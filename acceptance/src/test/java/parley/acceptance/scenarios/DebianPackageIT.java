@@ -156,12 +156,7 @@ class DebianPackageIT {
     assertThat(modes)
         .contains(
             "/usr/share/doc/parley/design/page/pictures.png", "/usr/share/doc/parley/zk-conf");
-    // Installed files of release 1.0 name these paths.
-    for (String page : "operations monitoring upgrading email availability backups".split(" ")) {
-      assertThat(modes.lines().filter(line -> line.endsWith("/design/" + page + ".md")))
-          .as("%s.md in the archive and in the package", page)
-          .hasSize(2);
-    }
+
     assertThat(modes.lines().filter(line -> line.matches("[-dl]r.*")))
         .hasSizeGreaterThan(50)
         .allMatch(line -> line.matches("(-rw-r--r--|-rwxr-xr-x|drwxr-xr-x|lrwxrwxrwx) .*"));

@@ -37,12 +37,6 @@ class MavenProjectIT extends SharedHosts {
         DEPENDENCIES
       </project>
       """;
-  private static final String OLD_COORDINATES =
-      """
-      <dependencies><dependency>
-        <groupId>parley</groupId><artifactId>parley-client</artifactId><version>0.1.0-SNAPSHOT</version>
-      </dependency></dependencies>
-      """;
 
   /** Only the program knows which frontend it uses. A property for each address has the pid. */
   private static final String KILL_OWN_FRONTEND =
@@ -69,8 +63,7 @@ class MavenProjectIT extends SharedHosts {
 
   @Test
   void pinnedLibrarySurvivesAKilledFrontend() throws Exception {
-    String release = find("pom.xml", "<parley.release>(.*?)<");
-    run("\"$checkout/scripts/distribution/maven_repository.sh\" " + release + " maven");
+    String release = copyRepository();
     String stem = "maven/parley/parley-library/%1$s/parley-library-%1$s".formatted(release);
     requireEntry(stem + "-sources.jar", "parley/client/v1/ParleyClient.java");
     requireEntry(stem + "-javadoc.jar", "parley/client/v1/ParleyClient.html");
@@ -98,18 +91,19 @@ class MavenProjectIT extends SharedHosts {
   }
 
   @Test
-  void oldCoordinatesBringEveryModuleAndDiscovery() throws Exception {
-    // The profile leaves the jars alone, which other tests use.
-    run("cd \"$checkout\"; mvn install -DskipTests -pl client -am -Pcompiled");
-
+  void libraryFindsFrontendsThroughZooKeeper() throws Exception {
+    copyRepository();
     String registry = "zk://" + hosts.zooKeeper(1) + "/parley/services/frontend";
-    assertThat(build(OLD_COORDINATES, example(registry).replace("erin", "finn")))
-        .noneMatch(jar -> jar.startsWith("picocli"))
-        .filteredOn(jar -> jar.startsWith("parley"))
-        .map(jar -> jar.split("-")[1])
-        .containsExactlyInAnyOrder("api", "log", "host", "proto", "library", "cli", "client");
+    build(listing("xml"), example(registry).replace("erin", "finn"));
 
     assertThat(runProgram()).contains("posted at index ");
+  }
+
+  /** Puts the Maven repository into the project, and returns the library's version. */
+  private String copyRepository() throws Exception {
+    String release = find("pom.xml", "<revision>(.*?)<");
+    run("\"$checkout/scripts/distribution/maven_repository.sh\" " + release + " maven");
+    return release;
   }
 
   private void requireEntry(String jar, String name) throws IOException {

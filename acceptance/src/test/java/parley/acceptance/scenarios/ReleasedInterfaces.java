@@ -19,27 +19,16 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.RawBytes;
 import parley.client.ServerAddress;
-import parley.released.ReleasedApiTest;
 import parley.testing.Release;
 
-/** Programs, pages and monitors that were made for an earlier release go on with this one. */
+/** Programs, pages and monitors that were made for the last release go on with this one. */
 interface ReleasedInterfaces extends Scenario {
-  private static Set<String> released(String list) throws IOException {
-    Set<String> lines = new TreeSet<>();
-    for (Release release : Release.all()) {
-      lines.addAll(release.lines(list));
-    }
-    lines.remove(ReleasedApiTest.REFUSING_ROUTE);
-    return lines;
-  }
 
   @Test
   default void programWithTheWholeLibraryRuns() throws Exception {
@@ -60,7 +49,7 @@ interface ReleasedInterfaces extends Scenario {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(frontend.host(), frontend.port()).usePlaintext().build();
     try {
-      for (String line : released("grpc.txt")) {
+      for (String line : Release.last().lines("grpc.txt")) {
         String call = line.replaceFirst("\\.(\\w+)\\(.*", "/$1");
         if (call.contains("/")) {
           assertThat(answerToNothing(channel, call)).as(call).isNotEqualTo(Code.UNIMPLEMENTED);
@@ -97,7 +86,7 @@ interface ReleasedInterfaces extends Scenario {
   @Test
   default void allPathsAreThere() throws Exception {
     HttpClient http = HttpClient.newHttpClient();
-    for (String route : released("http.txt")) {
+    for (String route : Release.last().lines("http.txt")) {
       String[] words = route.split(" ");
       assertThat(methodsAt(http, words[1].replaceAll("\\{\\w*}", "1")))
           .as(route)
@@ -125,7 +114,7 @@ interface ReleasedInterfaces extends Scenario {
   @Test
   default void allMetricsAreThere() throws Exception {
     String metrics = Monitoring.wholeMetrics(hosts(), 1);
-    for (String name : released("metrics.txt")) {
+    for (String name : Release.last().lines("metrics.txt")) {
       assertThat(metrics).contains("# TYPE " + name + " ");
     }
   }

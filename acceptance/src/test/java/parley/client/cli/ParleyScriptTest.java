@@ -46,7 +46,7 @@ class ParleyScriptTest extends ClusterCommandTest {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath());
-    try (OutputStream jar = Files.newOutputStream(folder.resolve("lib/parley-client-test.jar"))) {
+    try (OutputStream jar = Files.newOutputStream(folder.resolve("lib/parley-cli-test.jar"))) {
       new JarOutputStream(jar, manifest).close();
     }
   }
@@ -82,6 +82,14 @@ class ParleyScriptTest extends ClusterCommandTest {
         .contains("Welcome, jorg!", "Grüße", "UseParallelGC", "echo a b")
         .doesNotContain("Picked up");
     assertThat(output().lines().filter(line -> line.contains("-XX:"))).hasSize(1);
+  }
+
+  @Test
+  void jarsOfTwoReleasesAreRefused() throws Exception {
+    Files.createFile(folder.resolve("lib/parley-cli-other.jar"));
+    begin("bash scripts/parley --version", StandardCharsets.UTF_8);
+    assertThat(exitCode()).isEqualTo(1);
+    assertThat(output()).contains("the jars of several releases").hasLineCount(1);
   }
 
   @Test

@@ -140,7 +140,6 @@ tests:
       - {series: 'parley_certificate_warning_seconds{instance="fresh"}', values: '129600+0x120'}
       - {series: 'parley_certificate_expiry_timestamp_seconds{instance="overdue"}', values: '93600+0x120'}
       - {series: 'parley_certificate_warning_seconds{instance="overdue"}', values: '129600+0x120'}
-      - {series: 'parley_certificate_expiry_timestamp_seconds{instance="older"}', values: '525600+0x120'}
     alert_rule_test:
       - eval_time: 2h
         alertname: ParleyCertificateExpires
@@ -148,6 +147,3 @@ tests:
           - exp_labels: {severity: warning, instance: overdue}
             exp_annotations:
               summary: "The certificate of overdue expires in 1d 0h 0m 0s. Then browsers and apps refuse it: renew it."
-          - exp_labels: {severity: warning, instance: older}
-            exp_annotations:
-              summary: "The certificate of older expires in 6d 0h 0m 0s. Then browsers and apps refuse it: renew it."

@@ -210,7 +210,7 @@ class ClassArchiveTest {
         """
             .formatted(home));
     assertThat(java.toFile().setExecutable(true)).isTrue();
-    Files.createFile(jars.resolve("parley-client-test.jar"));
+    Files.createFile(jars.resolve("parley-cli-test.jar"));
     ClassArchive expected = new ClassArchive(home.resolve("cache"), java, jars).ofCommands();
     Path classes = expected.file(".classes");
     assertThat(command("None")).contains("-XX:DumpLoadedClassList=" + classes + " ");

@@ -58,7 +58,7 @@ public record Release(String number, String commit, int format) {
     try (InputStream file = Release.class.getResourceAsStream("/released/" + number + "/" + name)) {
       if (file == null) {
         throw new FileNotFoundException(
-            "%s has no %s; run acceptance/freeze_release.sh %s".formatted(this, name, number));
+            "%s has no %s; run acceptance/freeze_release.sh".formatted(this, name));
       }
       return file.readAllBytes();
     }

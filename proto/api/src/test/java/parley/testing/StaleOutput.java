@@ -234,11 +234,13 @@ public final class StaleOutput {
     return Files.isDirectory(folder) ? List.of(folder.toFile().listFiles()) : List.of();
   }
 
-  private static List<Path> modules(Path parent) {
-    return children(parent).stream()
+  /** Finds the folders with a {@code pom.xml} one or two levels below the root. */
+  private static List<Path> modules(Path root) {
+    return children(root).stream()
+        .filter(folder -> !folder.getName().equals("target"))
+        .flatMap(folder -> Stream.concat(Stream.of(folder), children(folder.toPath()).stream()))
         .map(File::toPath)
         .filter(folder -> Files.exists(folder.resolve("pom.xml")))
-        .flatMap(module -> Stream.concat(Stream.of(module), modules(module).stream()))
         .toList();
   }
 

@@ -81,7 +81,7 @@ class StaleOutputTest {
 
   @BeforeEach
   void build() throws IOException {
-    for (String pom : List.of("pom.xml", "proto/pom.xml", "proto/api/pom.xml", "app/pom.xml")) {
+    for (String pom : List.of("pom.xml", "proto/api/pom.xml", "app/pom.xml")) {
       write(pom, "<project/>");
     }
     for (Map.Entry<String, String> source : SOURCES.entrySet()) {
