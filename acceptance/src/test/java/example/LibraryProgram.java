@@ -172,7 +172,10 @@ public final class LibraryProgram implements TimelineListener {
     try (ParleyClient client = ParleyClient.connect(frontends, options)) {
       Accounts accounts = client.accounts();
       Accounts.Account told = ParleyClient.await(accounts.describe("program.d", "D", "a program"));
-      require(told.equals(new Accounts.Account("program.d", "D", "a program", true)), "" + told);
+      require(
+          told.equals(
+              new Accounts.Account("program.d", "D", "a program", true, Optional.empty(), false)),
+          "" + told);
       require(
           ParleyClient.await(accounts.find("program.d")).equals(Optional.of(told)),
           "the account is found");
@@ -258,7 +261,7 @@ public final class LibraryProgram implements TimelineListener {
     BiFunction<URI, NameResolver.Args, NameResolver> resolvers = provider::newNameResolver;
     require(resolvers != null && provider.getDefaultScheme().equals("zk"), "zk: is known");
 
-    ClientOptions options = new ClientOptions(SOON, 5, "Bearer x", Trust.ANYBODY);
+    ClientOptions options = new ClientOptions(SOON, 5, "Bearer x", Trust.ANYBODY, false);
     require(options.callTimeout().equals(SOON) && options.outboxPosts() == 5, "options are kept");
     require(options.authorization().equals("Bearer x"), "the authorization is kept");
     require(options.trust() == Trust.ANYBODY, "the trust is kept");
@@ -291,17 +294,29 @@ public final class LibraryProgram implements TimelineListener {
     require(!new PostState.Pending().equals(failed), "a post may be pending");
     require(new PostState.Committed(5).index() == 5, "a post may be committed");
     require(new Accounts.SignIn("i", "d", Instant.MIN, Instant.MAX, true).current(), "signed in");
-    Accounts.Account account = new Accounts.Account("n", "d", "a", true);
+    Accounts.Account account = new Accounts.Account("n", "d", "a", true, Optional.empty(), false);
     require((account.name() + account.displayName() + account.about()).equals("nda"), "account");
     require(account.hasPassword(), "an account has a password");
     require(new ServerAddress("h", 5).host().equals("h") && address.port() > 0, "an address");
     require(new ReplicaStatus(1, "r", 2, true, 3, 4).serving(), "a replica serves");
-    ClusterStatus.Replica replica = new ClusterStatus.Replica("r", true, 1, 2, 3, 4, 5, 6, 7, "v");
+    ClusterStatus.Replica replica =
+        new ClusterStatus.Replica("r", true, 1, 2, 3, 4, 5, 6, 7, "v", 0, "");
     ClusterStatus.Host host =
-        new ClusterStatus.Host(address, 1, "", "leader", 5, Optional.of(replica));
+        new ClusterStatus.Host(address, 1, "", "leader", 5, Optional.of(replica), Optional.empty());
     ClusterStatus.Change change = new ClusterStatus.Change(Instant.EPOCH, "t");
     require(
-        new ClusterStatus(List.of(host), 1, 2, Optional.of(change)).hosts().contains(host),
+        new ClusterStatus(
+                List.of(host),
+                1,
+                2,
+                Optional.of(change),
+                0,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                "")
+            .hosts()
+            .contains(host),
         "a status has hosts");
     require(new ClusterProbe.Write(address, 5, "").nanos() == 5, "a write takes time");
     kinds();

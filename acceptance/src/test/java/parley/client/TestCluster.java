@@ -43,20 +43,14 @@ public final class TestCluster implements AutoCloseable {
   private final List<Channel> channels = new ArrayList<>();
   private final Channel channel;
 
-  /** Starts a cluster whose hosts all run this release. */
-  public TestCluster(List<FrontendProxy> proxies) {
-    this(proxies, EntryCodec.FORMAT);
-  }
-
   /**
    * Returns when all frontends answer.
    *
    * @param proxies for the hosts 1 to 3 at most; they end with this cluster
-   * @param format the newest format of the log that all hosts know
    */
-  public TestCluster(List<FrontendProxy> proxies, int format) {
+  public TestCluster(List<FrontendProxy> proxies) {
     this.proxies = proxies;
-    cluster.store().setFormat(format);
+    cluster.store().setFormat(EntryCodec.FORMAT);
     cluster.store().setTime(NOW_MS);
     for (int host = 1; host <= proxies.size(); host++) {
       proxies.get(host - 1).passTo(cluster.frontend(host).port());

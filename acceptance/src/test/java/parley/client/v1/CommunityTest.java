@@ -24,6 +24,7 @@ import parley.client.v1.Community.Deed;
 import parley.client.v1.Community.Invitation;
 import parley.client.v1.Community.Joiners;
 import parley.client.v1.Community.Links;
+import parley.client.v1.Community.MessageRule;
 import parley.client.v1.Community.Readers;
 import parley.client.v1.Community.Report;
 import parley.client.v1.Community.Settings;
@@ -35,7 +36,6 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
 import parley.log.CommunitySettings;
-import parley.log.EntryCodec;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Sheet;
@@ -74,7 +74,18 @@ class CommunityTest {
     Community.Overview seen = stranger.community().overview().get();
     assertThat(seen.settings())
         .isEqualTo(
-            new Settings(Readers.MEMBERS, Joiners.INVITED, "3b", "us", List.of("Be kind"), "a"));
+            new Settings(
+                Readers.MEMBERS,
+                Joiners.INVITED,
+                "3b",
+                "us",
+                List.of("Be kind"),
+                "a",
+                false,
+                false,
+                false,
+                MessageRule.ALLOWED,
+                false));
     assertThat(seen.standing()).isEmpty();
     assertThat(ben.community().overview().get().administrators()).containsExactly("anna");
     for (CompletableFuture<?> call : List.of(stranger.users(ALL), stranger.createUser("ben"))) {
@@ -215,7 +226,7 @@ class CommunityTest {
   void administratorsClearProfilesAndDeleteUsersWithAReason() throws Exception {
     ben.accounts().describe("ben", "Rude", "very rude").get();
     assertThat(administrator.clearProfile("ben", 1).get().account())
-        .isEqualTo(new Accounts.Account("ben", "", "", true));
+        .isEqualTo(new Accounts.Account("ben", "", "", true, Optional.empty(), false));
     assertThat(administrator.deleteUser("ben", 1).get()).isTrue();
     assertThat(administrator.deeds(PageRequest.first(2)).get().items())
         .extracting(Deed::by, Deed::user, Deed::rule)
@@ -249,15 +260,14 @@ class CommunityTest {
   }
 
   @Test
-  void duringAnUpgradeTheCommunityIsOpenAndNewCallsAreRefused() throws Exception {
+  void callThatTheHostDoesNotKnowIsRefused() throws Exception {
     FrontendProxy old = new FrontendProxy();
-    try (TestCluster upgrading = new TestCluster(List.of(old), EntryCodec.COMMUNITY_FORMAT - 1);
+    try (TestCluster upgrading = new TestCluster(List.of(old));
         ParleyClient client = ParleyClient.connect(old.address().toString())) {
       upgrading.store().createUsers("alice", "bob");
-      assertThat(client.community().overview().get().settings().isClosed()).isFalse();
-      assertFails(client.community().block("alice", "bob"), Kind.REFUSED, "this release");
       old.refuse(Status.UNIMPLEMENTED);
-      assertFails(client.community().overview(), Kind.REFUSED, "not all hosts run this release");
+      assertFails(
+          client.community().block("alice", "bob"), Kind.REFUSED, "not all hosts run this release");
     }
   }
 

@@ -24,7 +24,6 @@ import parley.client.v1.Conversations.PostThread;
 import parley.client.v1.Conversations.Unread;
 import parley.frontend.fake.FakeStore;
 import parley.log.Command;
-import parley.log.EntryCodec;
 
 /** Replies have all promises of an outbox, and people see the whole conversation around a post. */
 @Timeout(60)
@@ -108,20 +107,18 @@ class ConversationsTest {
   }
 
   @Test
-  void duringAnUpgradeOnlyRepliesFail() throws Exception {
-    FrontendProxy frontend = new FrontendProxy();
-    try (var mixed = new TestCluster(List.of(frontend), EntryCodec.CONVERSATION_FORMAT - 1)) {
-      mixed.store().createUsers("alice", "bob");
-      long question = mixed.store().post("alice", "Who has the key for room 3?");
-      Outbox outbox = frontends.connect(ClientOptions.DEFAULT, List.of(frontend)).outbox("bob");
-      outbox.post("before");
-      PendingPost reply = outbox.post(NewPost.of("I have").inReplyTo(question));
-      outbox.post("after");
-      outbox.flushed().get();
+  void replyThatTheAuthorForbidsFailsAlone() throws Exception {
+    ParleyClient client = frontends.connect();
+    NewPost notice = NewPost.of("Room 3 is locked").withReplyPolicy(PostPolicy.NOBODY);
+    long index = get(client.outbox("alice").post(notice).committed());
+    Outbox outbox = client.outbox("bob");
+    outbox.post("before");
+    PendingPost reply = outbox.post(NewPost.of("Why?").inReplyTo(index));
+    outbox.post("after");
+    outbox.flushed().get();
 
-      assertThatThrownBy(() -> get(reply.committed())).hasMessageContaining("not all hosts");
-      assertThat(mixed.texts("bob")).containsExactly("before", "after");
-    }
+    assertThatThrownBy(() -> get(reply.committed())).hasMessageContaining("limited who can reply");
+    assertThat(cluster.texts("bob")).containsExactly("before", "after");
   }
 
   @Test

@@ -88,7 +88,7 @@ class PicturesTest {
             Accounts.Account::displayName, Accounts.Account::about, Accounts.Account::picture)
         .containsExactly("Carol", "cats", Optional.of(cat));
     assertThat(get(accounts.showPicture("carol", Optional.empty())))
-        .isEqualTo(new Accounts.Account("carol", "Carol", "cats", true));
+        .isEqualTo(new Accounts.Account("carol", "Carol", "cats", true, Optional.empty(), false));
   }
 
   @Test

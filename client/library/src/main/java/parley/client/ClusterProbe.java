@@ -205,9 +205,8 @@ public final class ClusterProbe implements AutoCloseable {
 
   /** Commits a write through each frontend. The write changes nothing that users see. */
   public List<Write> write(Duration within) {
-    // Without a picture, hosts of some releases look for the user's own one, and commit nothing.
-    UpdateUserRequest nothing =
-        UpdateUserRequest.newBuilder().setName(NOBODY).setPicture(0).build();
+
+    UpdateUserRequest nothing = UpdateUserRequest.newBuilder().setName(NOBODY).build();
     List<Write> writes = new ArrayList<>();
     askAll(within, frontend -> "", stub -> stub.updateUser(nothing))
         .forEach(
@@ -329,7 +328,8 @@ public final class ClusterProbe implements AutoCloseable {
   private static ClusterStatus.Host ofOthers(
       ServerAddress frontend, String silence, List<Cluster> views) {
     String problem = SILENT + silence;
-    ClusterStatus.Host best = new ClusterStatus.Host(frontend, 0, problem, "", 0, Optional.empty());
+    ClusterStatus.Host best =
+        new ClusterStatus.Host(frontend, 0, problem, "", 0, Optional.empty(), Optional.empty());
     for (Cluster view : views) {
       for (Cluster.Host host : view.getHostsList()) {
         if (best.replica().isEmpty() && host.getAddress().equals(frontend.host())) {

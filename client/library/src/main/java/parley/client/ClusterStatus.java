@@ -47,12 +47,7 @@ public record ClusterStatus(
       boolean hasCommand,
       boolean hasDestination,
       Optional<Duration> uncopied,
-      boolean copyOverdue) {
-    /** Creates the state of backups without a destination. */
-    public Backups(int host, int days, Optional<Duration> age, boolean hasCommand) {
-      this(host, days, age, hasCommand, false, Optional.empty(), false);
-    }
-  }
+      boolean copyOverdue) {}
 
   /**
    * A restore of the cluster.
@@ -84,19 +79,7 @@ public record ClusterStatus(
       String zooKeeper,
       long diskFreeBytes,
       Optional<Replica> replica,
-      Optional<Joining> joining) {
-
-    /** Creates the state of a host that is not joining. */
-    public Host(
-        ServerAddress frontend,
-        int id,
-        String problem,
-        String zooKeeper,
-        long diskFreeBytes,
-        Optional<Replica> replica) {
-      this(frontend, id, problem, zooKeeper, diskFreeBytes, replica, Optional.empty());
-    }
-  }
+      Optional<Joining> joining) {}
 
   /**
    * How far a new host, or one that has lost its disk, is with copying the data.
@@ -134,60 +117,6 @@ public record ClusterStatus(
       long picturesToCopy,
       String searchNotice) {
 
-    /** Creates the state of a host with nothing to report about its search index. */
-    public Replica(
-        String role,
-        boolean serving,
-        long epoch,
-        long appliedIndex,
-        long committedSlot,
-        long sessions,
-        int memoryPercent,
-        long dataBytes,
-        int syncMicros,
-        String version,
-        long picturesToCopy) {
-      this(
-          role,
-          serving,
-          epoch,
-          appliedIndex,
-          committedSlot,
-          sessions,
-          memoryPercent,
-          dataBytes,
-          syncMicros,
-          version,
-          picturesToCopy,
-          "");
-    }
-
-    /** Creates the state of a host that has all pictures. */
-    public Replica(
-        String role,
-        boolean serving,
-        long epoch,
-        long appliedIndex,
-        long committedSlot,
-        long sessions,
-        int memoryPercent,
-        long dataBytes,
-        int syncMicros,
-        String version) {
-      this(
-          role,
-          serving,
-          epoch,
-          appliedIndex,
-          committedSlot,
-          sessions,
-          memoryPercent,
-          dataBytes,
-          syncMicros,
-          version,
-          0);
-    }
-
     /** Returns false if only role and epoch are known: a closed community's answer to strangers. */
     public boolean hasDetails() {
       return !version.isEmpty() || dataBytes > 0 || appliedIndex > 0;
@@ -211,40 +140,6 @@ public record ClusterStatus(
       List<String> notices,
       Optional<Restore> restore) {
     this(hosts, users, posts, lastChange, copies, backups, notices, restore, "");
-  }
-
-  /** Creates a status without a restore. */
-  public ClusterStatus(
-      List<Host> hosts,
-      long users,
-      long posts,
-      Optional<Change> lastChange,
-      int copies,
-      List<Backups> backups,
-      List<String> notices) {
-    this(hosts, users, posts, lastChange, copies, backups, notices, Optional.empty());
-  }
-
-  /** Creates a status without notices. */
-  public ClusterStatus(
-      List<Host> hosts,
-      long users,
-      long posts,
-      Optional<Change> lastChange,
-      int copies,
-      List<Backups> backups) {
-    this(hosts, users, posts, lastChange, copies, backups, List.of());
-  }
-
-  /** Creates the state of a cluster without daily backups. */
-  public ClusterStatus(
-      List<Host> hosts, long users, long posts, Optional<Change> lastChange, int copies) {
-    this(hosts, users, posts, lastChange, copies, List.of());
-  }
-
-  /** Creates the state of a cluster of unknown size. */
-  public ClusterStatus(List<Host> hosts, long users, long posts, Optional<Change> lastChange) {
-    this(hosts, users, posts, lastChange, 0);
   }
 
   /**

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  *
  * <p>A code has 32 hexadecimal digits, because Mastodon's app for Android recognizes only letters
  * and digits. Its last byte is a checksum, which detects any wrong digit and any two swapped
- * neighbors. The checksum only selects the error message: codes of earlier releases have none, and
- * still work.
+ * neighbors. The checksum only selects the error message: stored links whose codes have none still
+ * work.
  */
 public final class InvitationCode {
   /** Ends a mailed link for a password reset, which its owner can replace without help. */

@@ -13,7 +13,6 @@ import parley.client.cli.shared.ClusterOption;
 import parley.client.cli.shared.ExitCode;
 import parley.client.v1.Accounts.Account;
 import parley.client.v1.Community.Joiners;
-import parley.client.v1.Community.Overview;
 import parley.client.v1.Community.Settings;
 import parley.client.v1.NewPost;
 import parley.client.v1.Outbox;
@@ -68,9 +67,20 @@ final class DemoCommand implements Callable<Integer> {
   private static final List<Account> USERS =
       List.of(
           new Account(
-              "alice", "Alice Moreau", "Makes shelves, and then reads what is on them.", false),
-          new Account("bob", "Bob", "Not before nine, please.", false),
-          new Account("carol", "Carol Lindqvist", "Up early. Tennis, harbour, croissants.", false));
+              "alice",
+              "Alice Moreau",
+              "Makes shelves, and then reads what is on them.",
+              false,
+              Optional.empty(),
+              false),
+          new Account("bob", "Bob", "Not before nine, please.", false, Optional.empty(), false),
+          new Account(
+              "carol",
+              "Carol Lindqvist",
+              "Up early. Tennis, harbour, croissants.",
+              false,
+              Optional.empty(),
+              false));
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
   @Mixin private ClusterOption cluster;
@@ -83,15 +93,15 @@ final class DemoCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException, ParleyException {
     try (ParleyClient client = cluster.connect()) {
-      Optional<Settings> settings = Callers.overview(client).map(Overview::settings);
-      if (settings.filter(Settings::isClosed).isPresent()) {
+      Settings settings = Callers.overview(client).settings();
+      if (settings.isClosed()) {
         spec.commandLine()
             .getOut()
             .println("Only members can read there. To let somebody in: parley invite");
         return ExitCode.OK;
       }
       boolean isNew =
-          settings.filter(its -> its.joiners() != Joiners.EVERYBODY).isEmpty()
+          settings.joiners() == Joiners.EVERYBODY
               && ParleyClient.await(client.users(PageRequest.first(1))).items().isEmpty();
       if (isNew) {
         talk(client);

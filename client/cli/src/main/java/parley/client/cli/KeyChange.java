@@ -89,9 +89,8 @@ record KeyChange(Path conf, Hosts hosts, Set<Integer> leftOut) {
         Map.of(
             Result.OTHER,
             "the new key is missing on %s: copy cluster-next.p12 there, for the user that runs"
-                + " Parley and with mode 600. If it is there, see the timeline service's log; hosts"
-                + " of release 1.0 must be upgraded first. Never copy it to a stolen host: leave"
-                + " that out with --without N"));
+                + " Parley and with mode 600. If it is there, see the timeline service's log."
+                + " Never copy it to a stolen host: leave that out with --without N"));
     ClusterKey.switchToNext(conf);
     return "This host has switched to the new key.\n" + remaining(next.get());
   }

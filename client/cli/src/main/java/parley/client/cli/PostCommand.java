@@ -15,7 +15,6 @@ import parley.client.cli.shared.UserError;
 import parley.client.v1.Groups;
 import parley.client.v1.NewPost;
 import parley.client.v1.Outbox;
-import parley.client.v1.PageRequest;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Picture;
@@ -138,10 +137,6 @@ final class PostCommand implements Callable<Integer> {
     }
     try (ParleyClient client = cluster.connectAs(author)) {
       requireAuthor(client);
-      if (quoted != null) {
-        // This fails during an upgrade, when an older host would post the text without its quote.
-        ParleyClient.await(client.conversations(author).quotes(quoted, PageRequest.first(1)));
-      }
       if (group == null && cluster.isSignedIn(author)) {
         group = groupOfParent(client).orElse(null);
       }

@@ -122,8 +122,8 @@ final class RemoveCommand implements Callable<Integer> {
     try {
       return ParleyClient.await(client.community().deleteMessage(author, index, rule));
     } catch (ParleyException e) {
-      // A user without a password has no messages, and neither has an earlier release. Their
-      // refusals would puzzle people who have mistyped the index of a post.
+      // A user without a password has no messages. That refusal would puzzle people who have
+      // mistyped the index of a post.
       if (e.kind() == Kind.REFUSED || e.kind() == Kind.NOT_SIGNED_IN) {
         return false;
       }

@@ -98,17 +98,10 @@ final class SearchCommand implements Callable<Integer> {
     if (tag.isPresent() && author.isEmpty()) {
       others.remove(tag.get());
       String text = String.join(" ", others);
-      try {
-        return collect(
-            newest,
-            spec.commandLine().getErr(),
-            page -> conversations.searchWithOperators(text, "", tag.get(), page));
-      } catch (ParleyException e) {
-        // During an upgrade, hosts of the old release don't know tags, but find them as words.
-        if (e.kind() != ParleyException.Kind.REFUSED) {
-          throw e;
-        }
-      }
+      return collect(
+          newest,
+          spec.commandLine().getErr(),
+          page -> conversations.searchWithOperators(text, "", tag.get(), page));
     }
     return collect(
         newest,

@@ -75,7 +75,7 @@ record SecondFactorSteps(
   private ParleyClient connectFreshly()
       throws IOException, InterruptedException, ParleyException, UserError {
     try (ParleyClient client = callers.cluster().connectAs(name)) {
-      if (Callers.overview(client).flatMap(seen -> seen.standing()).isEmpty()) {
+      if (Callers.overview(client).standing().isEmpty()) {
         signIn.withPassword(client);
       } else if (!await(factors(client).status()).freshSignIn()) {
         signIn.withPassword(client);

@@ -67,7 +67,7 @@ final class SignInSteps {
 
   /** Tells whether a client has the token of a user who waits for approval. */
   static boolean isWaiting(ParleyClient client) throws InterruptedException, ParleyException {
-    return Callers.overview(client).filter(seen -> seen.callerIs(Standing.WAITING)).isPresent();
+    return Callers.overview(client).callerIs(Standing.WAITING);
   }
 
   /** Tells whether these steps have created the account, with the applicant's profile. */
@@ -110,15 +110,15 @@ final class SignInSteps {
       throws IOException, InterruptedException, ParleyException, UserError {
     String signedIn = hasProfile ? "changed the profile of " + name : "signed in as " + name;
     try (ParleyClient client = callers.cluster().connectAs(name)) {
-      Optional<Overview> overview = Callers.overview(client);
-      Joiners joiners = overview.map(seen -> seen.settings().joiners()).orElse(Joiners.EVERYBODY);
+      Overview overview = Callers.overview(client);
+      Joiners joiners = overview.settings().joiners();
       if (isNew) {
         return create(client, joiners);
       }
-      if (overview.flatMap(Overview::standing).isPresent()) {
+      if (overview.standing().isPresent()) {
         return newPassword ? changePassword(client, true) : signedIn;
       }
-      boolean isClosed = overview.filter(seen -> seen.settings().isClosed()).isPresent();
+      boolean isClosed = overview.settings().isClosed();
       if (isClosed && !callers.isOperator()) {
         // Strangers don't learn whether a name exists.
         return newPassword ? changePassword(client, true) : signIn(client, howToJoin(joiners));
@@ -136,9 +136,7 @@ final class SignInSteps {
       if (newPassword || !hasPassword && (isClosed || !hasProfile)) {
         return changePassword(client, hasPassword);
       }
-      // A host of an earlier release tells no standing.
-      boolean isIn = !hasPassword || overview.isEmpty() && isSignedIn(client, name);
-      return isIn ? signedIn : withPassword(client);
+      return hasPassword ? withPassword(client) : signedIn;
     }
   }
 
@@ -180,7 +178,7 @@ final class SignInSteps {
   /** Tells whether this machine has a valid token of the user. */
   private boolean hasStanding() throws IOException, InterruptedException, ParleyException {
     try (ParleyClient client = callers.cluster().connectAs(name)) {
-      return Callers.overview(client).flatMap(Overview::standing).isPresent();
+      return Callers.overview(client).standing().isPresent();
     }
   }
 

@@ -29,7 +29,7 @@ import parley.proto.v1.TalkMessage;
 /** No field of a post gets lost, neither on its way into a request nor on its way to JSON. */
 class PostFieldsTest {
   private static final Instant TIME = Instant.ofEpochSecond(-7, 5);
-  private static final Picture CAT = new Picture(5, "name", 1, 1, "A black cat");
+  private static final Picture CAT = new Picture(5, "name", 1, 1, "A black cat", Optional.empty());
   private static final NewPost FULL =
       NewPost.of("Look")
           .asSensitive()

@@ -32,22 +32,7 @@ public interface Accounts {
       String about,
       boolean hasPassword,
       Optional<Picture> picture,
-      boolean singleSignOn) {
-    /** An account without single sign-on. */
-    public Account(
-        String name,
-        String displayName,
-        String about,
-        boolean hasPassword,
-        Optional<Picture> picture) {
-      this(name, displayName, about, hasPassword, picture, false);
-    }
-
-    /** An account without a picture. */
-    public Account(String name, String displayName, String about, boolean hasPassword) {
-      this(name, displayName, about, hasPassword, Optional.empty());
-    }
-  }
+      boolean singleSignOn) {}
 
   /**
    * A device that a user is signed in at.

@@ -24,7 +24,7 @@ public record ClientOptions(
    * token fail with the reason {@code INSECURE_CONNECTION}, unless a frontend is on this machine.
    */
   public static final ClientOptions DEFAULT =
-      new ClientOptions(Duration.ofSeconds(30), 10_000, "", Trust.ANYBODY);
+      new ClientOptions(Duration.ofSeconds(30), 10_000, "", Trust.ANYBODY, false);
 
   public ClientOptions {
     if (callTimeout.isNegative()
@@ -36,11 +36,6 @@ public record ClientOptions(
     if (outboxPosts < 1) {
       throw new IllegalArgumentException("outboxPosts must be positive, but is " + outboxPosts);
     }
-  }
-
-  /** Creates options without groups. */
-  public ClientOptions(Duration callTimeout, int outboxPosts, String authorization, Trust trust) {
-    this(callTimeout, outboxPosts, authorization, trust, false);
   }
 
   /**

@@ -15,8 +15,7 @@ import java.util.concurrent.CompletableFuture;
  * Settings#rules}, or 0 for none. A {@code link} is the address of a link, or only its code.
  *
  * <p>In a closed community, all parts of the client need the token of a member. Without one, calls,
- * outboxes and subscriptions fail with {@link ParleyException.Kind#NOT_SIGNED_IN}. While a host
- * runs an earlier release, the calls here fail with {@link ParleyException.Kind#REFUSED}.
+ * outboxes and subscriptions fail with {@link ParleyException.Kind#NOT_SIGNED_IN}.
  */
 public interface Community {
 
@@ -86,89 +85,6 @@ public interface Community {
       rules = List.copyOf(rules);
     }
 
-    /** Creates settings that allow calendar addresses. */
-    public Settings(
-        Readers readers,
-        Joiners joiners,
-        String name,
-        String about,
-        List<String> rules,
-        String contact,
-        boolean onlyStaffCreateGroups,
-        boolean onlyStaffStartPosts,
-        boolean staffNeedSecondFactor,
-        MessageRule messages) {
-      this(
-          readers,
-          joiners,
-          name,
-          about,
-          rules,
-          contact,
-          onlyStaffCreateGroups,
-          onlyStaffStartPosts,
-          staffNeedSecondFactor,
-          messages,
-          false);
-    }
-
-    /** Creates settings that allow all messages. */
-    public Settings(
-        Readers readers,
-        Joiners joiners,
-        String name,
-        String about,
-        List<String> rules,
-        String contact,
-        boolean onlyStaffCreateGroups,
-        boolean onlyStaffStartPosts,
-        boolean staffNeedSecondFactor) {
-      this(
-          readers,
-          joiners,
-          name,
-          about,
-          rules,
-          contact,
-          onlyStaffCreateGroups,
-          onlyStaffStartPosts,
-          staffNeedSecondFactor,
-          MessageRule.ALLOWED);
-    }
-
-    /** Creates settings that require no second factor. */
-    public Settings(
-        Readers readers,
-        Joiners joiners,
-        String name,
-        String about,
-        List<String> rules,
-        String contact,
-        boolean onlyStaffCreateGroups,
-        boolean onlyStaffStartPosts) {
-      this(
-          readers,
-          joiners,
-          name,
-          about,
-          rules,
-          contact,
-          onlyStaffCreateGroups,
-          onlyStaffStartPosts,
-          false);
-    }
-
-    /** Creates settings that reserve nothing for staff. */
-    public Settings(
-        Readers readers,
-        Joiners joiners,
-        String name,
-        String about,
-        List<String> rules,
-        String contact) {
-      this(readers, joiners, name, about, rules, contact, false, false);
-    }
-
     /** Tells whether only members may read. */
     public boolean isClosed() {
       return readers == Readers.MEMBERS;
@@ -199,17 +115,6 @@ public interface Community {
       warnings = List.copyOf(warnings);
     }
 
-    /** Creates the overview for a caller who is not staff. */
-    public Overview(
-        Settings settings,
-        Optional<Standing> standing,
-        List<String> administrators,
-        int waiting,
-        int openReports,
-        List<String> warnings) {
-      this(settings, standing, administrators, waiting, openReports, warnings, false);
-    }
-
     /** Tells whether the caller has this standing. */
     public boolean callerIs(Standing wanted) {
       return standing.equals(Optional.of(wanted));
@@ -235,22 +140,7 @@ public interface Community {
       Standing standing,
       String joinReason,
       boolean staff,
-      boolean hasSecondFactor) {
-    /** Creates a member without a second factor. */
-    public Member(Accounts.Account account, Standing standing, String joinReason, boolean staff) {
-      this(account, standing, joinReason, staff, false);
-    }
-
-    /** Creates a member who is not staff. */
-    public Member(Accounts.Account account, Standing standing, String joinReason) {
-      this(account, standing, joinReason, false);
-    }
-
-    /** Creates a member without a reason to join. */
-    public Member(Accounts.Account account, Standing standing) {
-      this(account, standing, "");
-    }
-  }
+      boolean hasSecondFactor) {}
 
   /**
    * A person who signs up.
@@ -288,21 +178,7 @@ public interface Community {
       int used,
       Instant created,
       Optional<Instant> ends,
-      List<String> groups) {
-
-    /** Creates an invitation without groups. */
-    public Invitation(
-        long index,
-        String by,
-        String forUser,
-        int links,
-        int people,
-        int used,
-        Instant created,
-        Optional<Instant> ends) {
-      this(index, by, forUser, links, people, used, created, ends, List.of());
-    }
-  }
+      List<String> groups) {}
 
   /**
    * The links of a new invitation. They are secrets, and the cluster can't show them again.
@@ -517,10 +393,7 @@ public interface Community {
    */
   CompletableFuture<Boolean> closeReport(long report);
 
-  /**
-   * Does the same with a result for the audit log and the reporter. During an upgrade to log format
-   * 13, the report is closed without it.
-   */
+  /** Does the same with a result for the audit log and the reporter. */
   default CompletableFuture<Boolean> closeReport(long report, ReportResult result) {
     throw new UnsupportedOperationException("this community records no results of reports");
   }

@@ -115,7 +115,7 @@ public interface Conversations {
   /**
    * Finds posts as {@link #search} does, and also understands {@code from:NAME}, {@code from:me},
    * {@code has:media}, {@code is:reply}, and {@code before:}, {@code after:} or {@code
-   * during:YYYY-MM-DD} (UTC). Hosts of release 0.3 or older take operators for words.
+   * during:YYYY-MM-DD} (UTC).
    *
    * @param author only posts by this user; may be empty
    * @param tag only posts with this hashtag; may be empty

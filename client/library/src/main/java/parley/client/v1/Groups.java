@@ -16,8 +16,7 @@ import parley.proto.v1.SetGroupMemberRequest;
 /**
  * Creates groups, changes their members and posts to them, as one user. The client needs that
  * user's token and {@link ClientOptions#withGroups}. For other operations, use {@link
- * ParleyClient#call}. Calls fail with {@link ParleyException.Kind#REFUSED} until all hosts support
- * groups. Thread-safe.
+ * ParleyClient#call}. Thread-safe.
  */
 public final class Groups {
   private final ParleyClient client;

@@ -106,27 +106,12 @@ record GrpcAccounts(GrpcParleyClient client) implements Accounts {
     return update(name, change -> change.setPicture(picture.map(Picture::id).orElse(0L)));
   }
 
-  /** Also sends the present texts, because hosts of release 1.1 and older cannot keep them. */
   private CompletableFuture<Account> update(
       String name, Consumer<UpdateUserRequest.Builder> change) {
-    return client
-        .call(
-            ParleyGrpc.getGetUserMethod(),
-            GetUserRequest.newBuilder().setName(name).build(),
-            user -> user)
-        .thenCompose(
-            user -> {
-              UpdateUserRequest.Builder request =
-                  UpdateUserRequest.newBuilder()
-                      .setName(name)
-                      .setDisplayName(user.getDisplayName())
-                      .setKeepDisplayName(true)
-                      .setAbout(user.getAbout())
-                      .setKeepAbout(true);
-              change.accept(request);
-              return client.call(
-                  ParleyGrpc.getUpdateUserMethod(), request.build(), Messages::account);
-            });
+    UpdateUserRequest.Builder request =
+        UpdateUserRequest.newBuilder().setName(name).setKeepDisplayName(true).setKeepAbout(true);
+    change.accept(request);
+    return client.call(ParleyGrpc.getUpdateUserMethod(), request.build(), Messages::account);
   }
 
   @Override

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import parley.client.v1.RetryRules.Repeat;
-import parley.common.InvitationCode;
 import parley.proto.v1.AddReportRequest;
 import parley.proto.v1.BlockUserRequest;
 import parley.proto.v1.BlockUserResponse;
@@ -21,7 +19,6 @@ import parley.proto.v1.DeleteUserRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetClusterRequest;
 import parley.proto.v1.GetCommunityRequest;
-import parley.proto.v1.GetGroupRequest;
 import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.ListAnnouncementsRequest;
 import parley.proto.v1.ListBlockedRequest;
@@ -40,7 +37,6 @@ import parley.proto.v1.SetStaffRequest;
 import parley.proto.v1.SetStandingRequest;
 import parley.proto.v1.UnblockUserRequest;
 import parley.proto.v1.UnblockUserResponse;
-import parley.proto.v1.UpdateCommunityRequest;
 import parley.proto.v1.UpdateUserRequest;
 
 /** Makes the calls about the community. */
@@ -56,40 +52,7 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
 
   @Override
   public CompletableFuture<Overview> update(SettingsChange change) {
-    UpdateCommunityRequest request = change.request();
-    if (request.hasCalendarsOff()) {
-      return sendIfKnown(
-          change, parley.proto.v1.Community::hasCalendarsOff, "are no calendar addresses");
-    }
-    if (request.hasMessages()) {
-      return sendIfKnown(change, parley.proto.v1.Community::hasMessages, "is no rule for messages");
-    }
-    if (request.hasStaffNeedSecondFactor()) {
-      return sendIfKnown(
-          change, parley.proto.v1.Community::hasStaffNeedSecondFactor, "are no second factors");
-    }
-    return request.getOnlyStaffCreateGroups() || request.getOnlyStaffStartPosts()
-        ? sendIfKnown(change, parley.proto.v1.Community::hasOnlyStaffStartPosts, "is no staff")
-        : send(change);
-  }
 
-  /** A frontend of an earlier release would ignore newer settings. */
-  private CompletableFuture<Overview> sendIfKnown(
-      SettingsChange change, Predicate<parley.proto.v1.Community> isKnown, String missing) {
-    return client
-        .call(ParleyGrpc.getGetCommunityMethod(), GetCommunityRequest.getDefaultInstance())
-        .thenCompose(
-            present ->
-                isKnown.test(present)
-                    ? send(change)
-                    : CompletableFuture.failedFuture(
-                        new ParleyException(
-                            ParleyException.Kind.REFUSED,
-                            "not all hosts run this release yet: until then there " + missing,
-                            null)));
-  }
-
-  private CompletableFuture<Overview> send(SettingsChange change) {
     return client.call(
         ParleyGrpc.getUpdateCommunityMethod(), change.request(), CommunityMessages::overview);
   }
@@ -134,16 +97,8 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
 
   @Override
   public CompletableFuture<Page<Member>> members(Standing standing, PageRequest page) {
-    var request = ListUsersRequest.newBuilder().setStanding(CommunityMessages.standing(standing));
-    return members(request, page, each -> each.standing() == standing);
-  }
-
-  /** Applies the request's filter again, because a host of an earlier release lists all users. */
-  private CompletableFuture<Page<Member>> members(
-      ListUsersRequest.Builder request, PageRequest page, Predicate<Member> filter) {
-    return members(request, page)
-        .thenApply(
-            found -> new Page<>(found.items().stream().filter(filter).toList(), found.next()));
+    return members(
+        ListUsersRequest.newBuilder().setStanding(CommunityMessages.standing(standing)), page);
   }
 
   private CompletableFuture<Page<Member>> members(
@@ -191,23 +146,12 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
 
   @Override
   public CompletableFuture<Page<Member>> staff(PageRequest page) {
-    return members(ListUsersRequest.newBuilder().setStaff(true), page, Member::staff);
+    return members(ListUsersRequest.newBuilder().setStaff(true), page);
   }
 
   @Override
   public CompletableFuture<Links> invite(NewInvitation invitation) {
-    if (invitation.request().getGroupsCount() == 0) {
-      return addLinks(invitation);
-    }
-    // A frontend of an earlier release would ignore the groups. It refuses this call instead.
-    GetGroupRequest first =
-        GetGroupRequest.newBuilder().setGroup(invitation.request().getGroups(0)).build();
-    return client
-        .call(ParleyGrpc.getGetGroupMethod(), first)
-        .thenCompose(known -> addLinks(invitation));
-  }
 
-  private CompletableFuture<Links> addLinks(NewInvitation invitation) {
     return client.call(
         ParleyGrpc.getAddInvitationsMethod(),
         invitation.request(),
@@ -238,7 +182,7 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   public CompletableFuture<Optional<Offer>> offer(String link) {
     return client.call(
         ParleyGrpc.getGetCommunityMethod(),
-        GetCommunityRequest.newBuilder().setInvitation(code(link)).build(),
+        GetCommunityRequest.newBuilder().setInvitation(link.strip()).build(),
         CommunityMessages::offer);
   }
 
@@ -259,7 +203,7 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
                 .setAbout(applicant.about())
                 .setJoinReason(applicant.joinReason())
                 .setPassword(password)
-                .setInvitation(code(link))
+                .setInvitation(link.strip())
                 .build(),
             Repeat.UNLESS_FULL,
             user -> "");
@@ -275,7 +219,7 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
             SetPasswordRequest.newBuilder()
                 .setName(name)
                 .setNewPassword(password)
-                .setInvitation(code(link))
+                .setInvitation(link.strip())
                 .build(),
             done -> "");
     return signInAfter(changed, name, password, device);
@@ -307,11 +251,6 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
                           ? call
                           : token);
             });
-  }
-
-  /** Extracts the code, because hosts of earlier releases accept nothing around it. */
-  private static String code(String link) {
-    return InvitationCode.find(link).orElse(link.strip());
   }
 
   @Override
@@ -396,9 +335,7 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
 
   @Override
   public CompletableFuture<Long> announce(String author, NewPost post, List<Picture> pictures) {
-    // A frontend of an earlier release would make a plain post of it. It refuses the list instead.
-    return announcements()
-        .thenCompose(known -> client.post(author, post.single(pictures).setAnnounce(true)));
+    return client.post(author, post.single(pictures).setAnnounce(true));
   }
 
   @Override

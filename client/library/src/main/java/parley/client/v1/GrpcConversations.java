@@ -36,7 +36,7 @@ import parley.proto.v1.WatchHomeTimelineRequest;
 
 /** Makes the calls about conversations, for one user. */
 record GrpcConversations(GrpcParleyClient client, String user) implements Conversations {
-  /** Release 1.3 ignores these names, so requests also set with_sheets. */
+
   private static final List<String> KNOWN_KINDS =
       Arrays.stream(NotificationDetails.Matter.values()).map(Enum::name).toList();
 
@@ -263,7 +263,7 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
       ListNotificationsRequest.Builder request) {
     return client.call(
         ParleyGrpc.getListNotificationsMethod(),
-        request.setUser(user).addAllKnownKinds(KNOWN_KINDS).setWithSheets(true).build(),
+        request.setUser(user).addAllKnownKinds(KNOWN_KINDS).build(),
         response ->
             Messages.page(
                 response.getNotificationsList(),
@@ -287,7 +287,6 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
             .setUser(user)
             .setWithInbox(true)
             .addAllKnownKinds(KNOWN_KINDS)
-            .setWithSheets(true)
             .build(),
         response -> {
           if (response.hasInbox()) {

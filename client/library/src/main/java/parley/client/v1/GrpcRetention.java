@@ -59,9 +59,7 @@ record GrpcRetention(GrpcParleyClient client) implements Retention {
   @Override
   public CompletableFuture<Void> deleteUserLater(String name) {
     DeleteUserRequest request = DeleteUserRequest.newBuilder().setName(name).setWait(true).build();
-    // A frontend of an earlier release would erase at once. While there is one, the list fails.
-    return pendingDeletions(new PageRequest(1, ""))
-        .thenCompose(any -> client.call(ParleyGrpc.getDeleteUserMethod(), request, done -> null));
+    return client.call(ParleyGrpc.getDeleteUserMethod(), request, done -> null);
   }
 
   @Override

@@ -46,8 +46,7 @@ public final class NewPost {
 
   /**
    * Returns the same post as a quote of the public post at this index; 0 for none. Edits and direct
-   * messages ignore it. So do hosts of release 1.0 or older: once {@link Conversations#quotes} has
-   * succeeded, the cluster has none.
+   * messages ignore it.
    */
   public NewPost quoting(long index) {
     return with(post -> post.setQuoteOf(index));
@@ -76,7 +75,7 @@ public final class NewPost {
 
   /**
    * Returns the same post with a limit on who may reply in its thread. A reply can't have one.
-   * Edits and direct messages ignore it, and so do hosts of release 1.1 or older.
+   * Edits and direct messages ignore it.
    */
   public NewPost withReplyPolicy(PostPolicy policy) {
     return with(post -> post.setReplyPolicy(Policy.valueOf(policy.name())));

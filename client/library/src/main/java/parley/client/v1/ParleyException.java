@@ -54,7 +54,7 @@ public final class ParleyException extends Exception {
   /**
    * Returns the cluster's stable code for this error, such as {@code USER_NOT_FOUND}: a name of
    * {@code ErrorReason} in parley.proto. Later releases add names. Empty if the error arose in the
-   * client, except for {@code INSECURE_CONNECTION}, or if the host runs release 0.3 or earlier.
+   * client, except for {@code INSECURE_CONNECTION}.
    */
   public Optional<String> reason() {
     return info().map(ErrorInfo::getReason);

@@ -19,11 +19,6 @@ public record Picture(
   /** A video (H.264 and AAC in MP4) or a sound file (AAC in M4A). */
   public record Clip(boolean soundOnly, int durationMs, int sizeBytes) {}
 
-  /** Creates a picture that is not a clip. */
-  public Picture(long id, String name, int width, int height, String description) {
-    this(id, name, width, height, description, Optional.empty());
-  }
-
   /** Returns the file's address at any host, such as {@code /media/NAME.mp4}. It needs no token. */
   public String path() {
     return "/media/" + name + clip.map(it -> it.soundOnly() ? ".m4a" : ".mp4").orElse("");

@@ -9,8 +9,7 @@ import java.util.concurrent.CompletableFuture;
  * Thread-safe.
  *
  * <p>A {@code group} is the name of a group, or empty for the community. All calls but {@link
- * #rules} are for administrators, and fail with {@link ParleyException.Kind#REFUSED} while a host
- * runs an earlier release.
+ * #rules} are for administrators.
  */
 public interface Retention {
 

@@ -204,7 +204,7 @@ final class StreamOutbox extends ResumableCall implements Outbox {
     return switch (status.getCode()) {
       case INVALID_ARGUMENT -> !RetryRules.isAbout("opening", e);
       case NOT_FOUND -> RetryRules.isAbout("post", e);
-      // During an upgrade, hosts of the old release refuse replies and warnings.
+      // For example, the post replies in a closed thread.
       case FAILED_PRECONDITION -> true;
       default -> false;
     };

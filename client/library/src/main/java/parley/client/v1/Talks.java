@@ -10,8 +10,7 @@ import java.util.function.Consumer;
  *
  * <p>A talk has 2 to 20 people, and each of them needs a password. All calls need a token of this
  * very user ({@link ClientOptions#withToken}). An operator's key is not enough. A talk in which the
- * user has no seat is {@link ParleyException.Kind#NOT_FOUND}. While a host runs an earlier release,
- * sending fails with {@link ParleyException.Kind#REFUSED}.
+ * user has no seat is {@link ParleyException.Kind#NOT_FOUND}.
  */
 public interface Talks {
 

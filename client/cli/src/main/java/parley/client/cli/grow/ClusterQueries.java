@@ -72,7 +72,7 @@ record ClusterQueries(Path data, Duration timeout, Consumer<String> progress)
     for (ProcessKind kind : ProcessKind.values()) {
       if (hostsInUse(host, kind).isEmpty()) {
         throw new UserError(
-            "the %s of host %d in %s does not run, or is of a release that cannot follow zoo.cfg; start or upgrade that host, or pass its --data"
+            "the %s of host %d in %s does not run; start that host, or pass its --data"
                 .formatted(kind.label(), host, data));
       }
     }
@@ -161,7 +161,7 @@ record ClusterQueries(Path data, Duration timeout, Consumer<String> progress)
     }
   }
 
-  /** Returns nothing if the process does not answer. Release 1.0 closes the connection. */
+  /** Returns nothing if the process does not answer. */
   private Optional<String> hostsInUse(int host, ProcessKind kind) {
     Path info = HostFolder.of(data, host).run().resolve(kind.label() + ".info");
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {

@@ -86,7 +86,7 @@ final class Link implements Closeable {
       plain.connect(first, HANDSHAKE_MS);
       Link link = new Link(plain, code.clientContext(), true);
       link.out.writeUTF(code.secret());
-      // Release 1.0 names no task, and is refused after the releases are compared.
+      // Another release may name an unknown task. It is refused when the releases are compared.
       link.task = Enums.getIfPresent(Task.class, link.receive(Step.WELCOME)).or(Task.GROW);
       link.socket.setSoTimeout(Ints.saturatedCast(timeout.toMillis()));
       return link;

@@ -51,7 +51,7 @@ final class TrafficRun {
         ParleyClient client =
             cluster.connect(notice -> err.println(progress.above("parley: " + notice)));
         Traffic traffic = new Traffic(client, plan, run, cluster.timeout(), progress::stepTo)) {
-      if (Callers.overview(client).filter(seen -> seen.settings().isClosed()).isPresent()) {
+      if (Callers.overview(client).settings().isClosed()) {
         throw new UserError(
             "the community is closed, and %s needs users without a password: use another cluster"
                 .formatted(task));

@@ -24,17 +24,10 @@ public final class Callers {
     return cluster;
   }
 
-  /** Returns what the community tells a client. Empty if its host runs an earlier release. */
-  public static Optional<Overview> overview(ParleyClient client)
+  /** Returns what the community tells a client. */
+  public static Overview overview(ParleyClient client)
       throws InterruptedException, ParleyException {
-    try {
-      return Optional.of(ParleyClient.await(client.community().overview()));
-    } catch (ParleyException e) {
-      if (e.kind() == ParleyException.Kind.REFUSED) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+    return ParleyClient.await(client.community().overview());
   }
 
   /** Connects as an operator. Empty unless this process may read the key of a host. */
@@ -221,12 +214,12 @@ public final class Callers {
     return Optional.empty();
   }
 
-  /** Closes a client unless it fits. Any client fits a host of an earlier release. */
+  /** Closes a client unless it fits. */
   private static boolean keepIf(ParleyClient client, Predicate<Overview> fits)
       throws InterruptedException, ParleyException {
     boolean kept = false;
     try {
-      kept = overview(client).map(fits::test).orElse(true);
+      kept = fits.test(overview(client));
       return kept;
     } finally {
       if (!kept) {

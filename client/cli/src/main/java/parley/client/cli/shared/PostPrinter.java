@@ -116,7 +116,7 @@ public final class PostPrinter {
   }
 
   private String text(PostDetails post) {
-    // Without indexes, lines look as in the first release, which had no warnings.
+    // Without indexes, a line shows the text even if it has a warning.
     return showsIndexes ? teaser(post) : content(post);
   }
 

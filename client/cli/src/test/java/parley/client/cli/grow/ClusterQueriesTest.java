@@ -22,7 +22,10 @@ class ClusterQueriesTest {
             host(3, "newcomer", null),
             host(4, null, null));
 
-    assertThat(ClusterQueries.pending(new ClusterStatus(hosts, 0, 0, Optional.empty())))
+    assertThat(
+            ClusterQueries.pending(
+                new ClusterStatus(
+                    hosts, 0, 0, Optional.empty(), 0, List.of(), List.of(), Optional.empty(), "")))
         .containsExactly(
             "Waiting for 10.0.0.2: copying the log, 40 % done",
             "Waiting for 10.0.0.3: it runs, and is not up to date yet",
@@ -36,7 +39,8 @@ class ClusterQueriesTest {
         "its problem",
         "",
         0,
-        Optional.ofNullable(role).map(its -> new Replica(its, false, 0, 0, 0, 0, 0, 0, 0, "")),
+        Optional.ofNullable(role)
+            .map(its -> new Replica(its, false, 0, 0, 0, 0, 0, 0, 0, "", 0, "")),
         Optional.ofNullable(joining));
   }
 }

@@ -20,9 +20,9 @@ import parley.client.cli.shared.Style;
 class StatusTableTest {
 
   private static final Replica PRIMARY =
-      new Replica("primary", true, 4, 1_200, 77, 3, 7, 1_234_567_890, 432, "1.2");
+      new Replica("primary", true, 4, 1_200, 77, 3, 7, 1_234_567_890, 432, "1.2", 0, "");
   private static final Replica STANDBY =
-      new Replica("standby", false, 4, 1_195, 76, 0, 7, 950, 432, "1.2");
+      new Replica("standby", false, 4, 1_195, 76, 0, 7, 950, 432, "1.2", 0, "");
   private static final ClusterStatus CLUSTER =
       new ClusterStatus(
           List.of(
@@ -31,20 +31,39 @@ class StatusTableTest {
               host(3, "the disk is full", "", 4_096, null)),
           10,
           1_100,
-          Optional.of(new Change(Instant.EPOCH, "Host 1 leads: host 3 had ended.")));
+          Optional.of(new Change(Instant.EPOCH, "Host 1 leads: host 3 had ended.")),
+          0,
+          List.of(),
+          List.of(),
+          Optional.empty(),
+          "");
 
   @Test
   void loadingHostShowsItsPhaseAndDoesNotLookDown() {
     var hosts = List.of(host(1, "the timeline-service is loading: follows", "leader", 1, null));
 
-    assertThat(new StatusTable(Style.PLAIN).of(new ClusterStatus(hosts, 1, 1, Optional.empty())))
+    assertThat(
+            new StatusTable(Style.PLAIN)
+                .of(
+                    new ClusterStatus(
+                        hosts,
+                        1,
+                        1,
+                        Optional.empty(),
+                        0,
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        "")))
         .contains("127.0.0.1  loading", "host 1: the timeline-service is loading: follows")
         .doesNotContain("no answer");
   }
 
   @Test
   void backupsShowTheirAgeAndRetention() {
-    var backups = new ClusterStatus.Backups(1, 7, Optional.of(Duration.ofMinutes(185)), false);
+    var backups =
+        new ClusterStatus.Backups(
+            1, 7, Optional.of(Duration.ofMinutes(185)), false, false, Optional.empty(), false);
     ClusterStatus single =
         new ClusterStatus(
             List.of(host(1, "", "leader", 1, PRIMARY)),
@@ -52,7 +71,10 @@ class StatusTableTest {
             1,
             Optional.empty(),
             1,
-            List.of(backups));
+            List.of(backups),
+            List.of(),
+            Optional.empty(),
+            "");
 
     assertThat(new StatusTable(Style.PLAIN).of(single))
         .contains(
@@ -93,8 +115,12 @@ class StatusTableTest {
   @Test
   void onlyAClusterOfOneHostHasOneCopyHoweverManyWereAsked() {
     var asked = List.of(host(1, "", "leader", 1, PRIMARY));
-    ClusterStatus single = new ClusterStatus(asked, 1, 1, Optional.empty(), 1);
-    ClusterStatus three = new ClusterStatus(asked, 1, 1, Optional.empty(), 3);
+    ClusterStatus single =
+        new ClusterStatus(
+            asked, 1, 1, Optional.empty(), 1, List.of(), List.of(), Optional.empty(), "");
+    ClusterStatus three =
+        new ClusterStatus(
+            asked, 1, 1, Optional.empty(), 3, List.of(), List.of(), Optional.empty(), "");
 
     assertThat(new StatusTable(Style.PLAIN).of(single)).contains("only one copy", "parley backup");
     assertThat(StatusJson.of(single)).contains("\"copies\":1");
@@ -149,7 +175,9 @@ class StatusTableTest {
   void aWarningMakesNoHostLookDown() throws Exception {
     String warning = "the certificate for clients expires on 2027-01-04";
     Host warned = host(1, warning, "leader", 1, PRIMARY);
-    ClusterStatus cluster = new ClusterStatus(List.of(warned), 1, 1, Optional.empty());
+    ClusterStatus cluster =
+        new ClusterStatus(
+            List.of(warned), 1, 1, Optional.empty(), 0, List.of(), List.of(), Optional.empty(), "");
     List<String> lines = new StatusTable(Style.PLAIN).of(cluster).lines().toList();
     assertThat(cells(lines.get(1))).startsWith("1", "127.0.0.1", "primary", "0");
     assertThat(lines).last().isEqualTo("host 1: " + warning);
@@ -160,10 +188,20 @@ class StatusTableTest {
 
   @Test
   void hostThatCopiesPicturesSaysHowManyItLacks() throws Exception {
-    Replica newcomer = new Replica("standby", false, 4, 1_195, 76, 0, 7, 950, 432, "1.2", 12_300);
+    Replica newcomer =
+        new Replica("standby", false, 4, 1_195, 76, 0, 7, 950, 432, "1.2", 12_300, "");
     Host full = host(3, "no room for pictures", "", 1, newcomer);
     ClusterStatus cluster =
-        new ClusterStatus(List.of(host(1, "", "", 1, PRIMARY), full), 1, 1, Optional.empty());
+        new ClusterStatus(
+            List.of(host(1, "", "", 1, PRIMARY), full),
+            1,
+            1,
+            Optional.empty(),
+            0,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            "");
     assertThat(new StatusTable(Style.PLAIN).of(cluster).lines().skip(4))
         .containsExactly("host 3: 12,300 pictures to copy", "host 3: no room for pictures");
     JsonNode hosts = new ObjectMapper().readTree(StatusJson.of(cluster)).path("hosts");
@@ -182,7 +220,17 @@ class StatusTableTest {
   @Test
   void withoutAPrimaryNobodyLags() {
     Host standby = host(2, "", "leader", 1, STANDBY);
-    ClusterStatus cluster = new ClusterStatus(List.of(standby), 0, 0, Optional.empty());
+    ClusterStatus cluster =
+        new ClusterStatus(
+            List.of(standby),
+            0,
+            0,
+            Optional.empty(),
+            0,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            "");
     assertThat(cluster.primary()).isEmpty();
     assertThat(cluster.lag(standby)).isEmpty();
   }
@@ -190,8 +238,18 @@ class StatusTableTest {
   @Test
   void primaryOfAnEarlierEpochIsNone() {
     Host deposed = host(1, "", "", 1, PRIMARY);
-    Host next = host(2, "", "", 1, new Replica("primary", true, 5, 12, 2, 1, 1, 1, 1, ""));
-    ClusterStatus cluster = new ClusterStatus(List.of(deposed, next), 0, 0, Optional.empty());
+    Host next = host(2, "", "", 1, new Replica("primary", true, 5, 12, 2, 1, 1, 1, 1, "", 0, ""));
+    ClusterStatus cluster =
+        new ClusterStatus(
+            List.of(deposed, next),
+            0,
+            0,
+            Optional.empty(),
+            0,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            "");
     assertThat(cluster.primary()).contains(next);
   }
 
@@ -215,7 +273,8 @@ class StatusTableTest {
 
   private static Host host(int id, String problem, String peer, long diskFree, Replica replica) {
     ServerAddress frontend = new ServerAddress("127.0.0." + id, 3055);
-    return new Host(frontend, id, problem, peer, diskFree, Optional.ofNullable(replica));
+    return new Host(
+        frontend, id, problem, peer, diskFree, Optional.ofNullable(replica), Optional.empty());
   }
 
   @Test
@@ -223,7 +282,9 @@ class StatusTableTest {
     var joining = new ClusterStatus.Joining("copying", 40, Optional.of(Duration.ofSeconds(125)));
     ServerAddress frontend = new ServerAddress("127.0.0.3", 3055);
     Host host = new Host(frontend, 3, "", "", 1, Optional.empty(), Optional.of(joining));
-    ClusterStatus cluster = new ClusterStatus(List.of(host), 1, 1, Optional.empty());
+    ClusterStatus cluster =
+        new ClusterStatus(
+            List.of(host), 1, 1, Optional.empty(), 0, List.of(), List.of(), Optional.empty(), "");
 
     assertThat(new StatusTable(Style.PLAIN).of(cluster)).contains("127.0.0.3  joining");
     assertThat(StatusJson.of(cluster))
@@ -240,7 +301,12 @@ class StatusTableTest {
             List.of(host(1, "", "", 1, PRIMARY), host(3, "", "", 1, indexing)),
             1,
             1,
-            Optional.empty());
+            Optional.empty(),
+            0,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            "");
     assertThat(new StatusTable(Style.PLAIN).of(cluster).lines().skip(4))
         .containsExactly("host 3: indexing");
     JsonNode hosts = new ObjectMapper().readTree(StatusJson.of(cluster)).path("hosts");
