@@ -75,6 +75,44 @@ class PageVersionsIT {
   }
 
   @Test
+  void olderTabsReloadAndKeepDraftsAndUnsentPosts() throws Exception {
+    try (LocalCluster host = LocalCluster.create(EarlierRelease.build("1.5"))) {
+      host.startSingleHost();
+      try (Reader member = Reader.open(Browser.FULL, host.web(1), PATIENCE);
+          Reader visitor = Reader.open(Browser.FULL, host.web(1), PATIENCE)) {
+        member.signUp("ann", Communities.PASSWORD);
+        member.goTo("/");
+        member.write("before");
+        member.awaitRead(List.of("before"));
+        awaitSaved(member);
+        visitor.await("main h1");
+        Object older = entryPoint(visitor);
+
+        host.stop(1).orThrow();
+        member.write("unsent");
+        member.awaitShown("unsent");
+        member.type(member.composer() + " textarea", "draft");
+        member.leave();
+        host.install(1, RealHosts.home());
+        host.addSettings("backup.folder=none");
+        host.start(1).orThrow();
+
+        open(visitor, "/login");
+        visitor.await("[name=password]");
+        assertThat(entryPoint(visitor)).isNotEqualTo(older);
+
+        member.goTo("/"); // opens the saved page
+        PATIENCE.await(
+            "the saved page has reloaded itself", () -> !older.equals(entryPoint(member)));
+        assertThat(member.await(member.composer() + " textarea").getDomProperty("value"))
+            .isEqualTo("draft");
+        visitor.goTo("/public");
+        visitor.awaitRead(List.of("unsent", "before"));
+      }
+    }
+  }
+
+  @Test
   void openPagesWithUnversionedFilesSurviveAnUpgrade() throws Exception {
     try (LocalCluster host = LocalCluster.create(EarlierRelease.build("0.4"))) {
       host.startSingleHost();
@@ -132,6 +170,11 @@ class PageVersionsIT {
 
   private static boolean hasVersionedFiles(Reader reader) {
     return reader.run("return !!document.querySelector('script[src^=\"/static/\"]')").equals(true);
+  }
+
+  /** Returns the address of the page's first module, which differs between versions. */
+  private static Object entryPoint(Reader reader) {
+    return reader.run("return document.querySelector('script[src$=\"/app.js\"]').src");
   }
 
   private static boolean isNextVersion(Reader reader) {
