@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Date;
 import parley.testing.Determinism;
+import parley.testing.Libraries;
 
 /** The house rules of this module; each says what to do instead. */
 @AnalyzeClasses(packages = "parley.coordinator", importOptions = DoNotIncludeTests.class)
@@ -20,6 +21,8 @@ import parley.testing.Determinism;
 class ArchitectureTest {
   private static final String CURATOR = "org.apache.curator..";
   private static final String ZOOKEEPER = "org.apache.zookeeper..";
+
+  @ArchTest static final ArchRule oneLibraryForEachJob = Libraries.ONE_FOR_EACH_JOB;
 
   @ArchTest
   static final ArchRule curatorStaysBehindZookeeper =

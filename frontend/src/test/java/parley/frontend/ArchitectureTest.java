@@ -31,11 +31,14 @@ import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.proto.v1.ErrorReason;
 import parley.testing.Determinism;
+import parley.testing.Libraries;
 
 /** The packages of the frontend depend only on those that they may know. */
 @AnalyzeClasses(packages = "parley.frontend", importOptions = DoNotIncludeTests.class)
 @ArchTag("exhaustive")
 class ArchitectureTest {
+
+  @ArchTest static final ArchRule oneLibraryForEachJob = Libraries.ONE_FOR_EACH_JOB;
 
   @ArchTest
   static final ArchRule noCycles =

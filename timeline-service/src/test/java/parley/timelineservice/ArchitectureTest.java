@@ -40,6 +40,7 @@ import java.util.WeakHashMap;
 import parley.proto.store.Entry.CommandCase;
 import parley.proto.store.SheetAction;
 import parley.testing.Determinism;
+import parley.testing.Libraries;
 
 /** The house rules of this module; each says what to do instead. */
 @AnalyzeClasses(packages = "parley.timelineservice", importOptions = DoNotIncludeTests.class)
@@ -70,6 +71,8 @@ class ArchitectureTest {
   private static final String BACKUP = "parley.timelineservice.backup..";
   private static final String APP = "parley.timelineservice.app..";
   private static final String RUNTIME = "parley.timelineservice.replica..";
+
+  @ArchTest static final ArchRule oneLibraryForEachJob = Libraries.ONE_FOR_EACH_JOB;
 
   @ArchTest
   static final ArchRule pureCodeSeesOnlyLanguageAndCollections =

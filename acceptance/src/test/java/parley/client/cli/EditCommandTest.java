@@ -25,7 +25,7 @@ class EditCommandTest extends ClusterCommandTest {
   void postGetsItsNewTextAsTypedAndIsMarked() {
     long index = store.post("bob", "I agree, to");
     store.post("bob", "untouched");
-    assertThat(lines("edit bob " + index + " -5 °C --json"))
+    assertThat(lines("edit bob " + index + " -- -5 °C --json"))
         .containsExactly("edited post " + index + " by bob");
     assertThat(lines("timeline alice"))
         .containsExactly("bob: -5 °C --json (edited)", "bob: untouched");
@@ -94,7 +94,7 @@ class EditCommandTest extends ClusterCommandTest {
     String notice = "{\"author\":\"bob\",\"index\":%d,\"editedPost\":{\"author\":\"bob\",\"text\":";
     assertThat(programs.lines()).hasSize(4);
     assertThat(programs.lines().get(1)).startsWith(notice.formatted(early) + "\"unseen\"");
-    assertThat(programs.lines().get(2)).startsWith(notice.formatted(shown) + "\"new\\u001B[2J\"");
+    assertThat(programs.lines().get(2)).startsWith(notice.formatted(shown) + "\"new\\u001b[2J\"");
     assertThat(List.of(people.exitCode(), programs.exitCode())).containsOnly(0);
   }
 }

@@ -61,7 +61,7 @@ class MessageCommandTest extends ClusterCommandTest {
     assertThat(lines("message ben --in " + talk))
         .containsExactly(talk + " anna: pets\uFFFD: a\uFFFD[2J\uFFFDb [picture: cat]");
     assertThat(run("message ben --json --in " + talk).out())
-        .contains("\"text\":\"a\\u001B[2J\\nb\"", "\"warning\":\"pets\\u0007\"");
+        .contains("\"text\":\"a\\u001b[2J\\nb\"", "\"warning\":\"pets\\u0007\"");
   }
 
   @Test
@@ -169,7 +169,7 @@ class MessageCommandTest extends ClusterCommandTest {
         .hasSize(3)
         .contains("  message %d: rude\uFFFD".formatted(rude), "  post %d: loud".formatted(post));
     assertThat(run("community --reports --json").out())
-        .contains("\\u001B\",\"message\":true}", "\"text\":\"loud\"}");
+        .contains("\\u001b\",\"message\":true}", "\"text\":\"loud\"}");
     run("remove anna " + kind).assertSays(1, "no message that you can delete");
     assertThat(lines("remove anna " + rude))
         .containsExactly("deleted message " + rude + " by anna");

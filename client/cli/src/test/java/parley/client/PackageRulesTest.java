@@ -14,6 +14,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
 import parley.testing.Determinism;
+import parley.testing.Libraries;
 
 /** The library depends neither on the command line nor on its optional jars. */
 @AnalyzeClasses(
@@ -29,6 +30,8 @@ class PackageRulesTest {
       return !location.contains("-tests.jar");
     }
   }
+
+  @ArchTest static final ArchRule ONE_LIBRARY_FOR_EACH_JOB = Libraries.ONE_FOR_EACH_JOB;
 
   @ArchTest
   static final ArchRule LIBRARY_KNOWS_NO_COMMAND_LINE =
@@ -62,7 +65,7 @@ class PackageRulesTest {
               "com.google.common..",
               "com.google.protobuf",
               "com.google.rpc",
-              "com.fasterxml.jackson..",
+              "com.google.gson",
               "org.apache.curator..",
               "org.apache.zookeeper..",
               "org.slf4j..")

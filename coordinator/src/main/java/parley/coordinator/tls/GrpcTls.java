@@ -1,8 +1,7 @@
 package parley.coordinator.tls;
 
-import com.google.common.cache.CacheBuilder;
-import com.google.common.cache.CacheLoader;
-import com.google.common.cache.LoadingCache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
@@ -95,9 +94,9 @@ final class GrpcTls {
     private final LoadingCache<HostCertificate, ProtocolNegotiator> byCredentials;
 
     Negotiator(Function<HostCertificate, ProtocolNegotiator> create) {
-      byCredentials = CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(create::apply));
+      byCredentials = Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(create::apply);
       // The first context loads a native library, which must not delay an event loop.
-      byCredentials.getUnchecked(credentials.get());
+      byCredentials.get(credentials.get());
     }
 
     @Override
@@ -108,7 +107,7 @@ final class GrpcTls {
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
       HostCertificate own = credentials.get();
-      ChannelHandler tls = byCredentials.getUnchecked(own).newHandler(grpc);
+      ChannelHandler tls = byCredentials.get(own).newHandler(grpc);
       return new ChannelHandlerAdapter() {
         @Override
         public void handlerAdded(ChannelHandlerContext context) {

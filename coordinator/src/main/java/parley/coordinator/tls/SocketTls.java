@@ -1,8 +1,7 @@
 package parley.coordinator.tls;
 
-import com.google.common.cache.CacheBuilder;
-import com.google.common.cache.CacheLoader;
-import com.google.common.cache.LoadingCache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -35,7 +34,7 @@ final class SocketTls extends SSLSocketFactory {
   private final Supplier<HostCertificate> credentials;
   private final Connections<Socket> connections = new Connections<>(SocketTls::abort);
   private final LoadingCache<HostCertificate, SSLSocketFactory> factories =
-      CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(SocketTls::factory));
+      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(SocketTls::factory);
 
   @FunctionalInterface
   private interface Opener {
@@ -64,7 +63,7 @@ final class SocketTls extends SSLSocketFactory {
 
   private Socket open(Opener opener) throws IOException {
     HostCertificate own = credentials.get();
-    Socket socket = opener.open(factories.getUnchecked(own));
+    Socket socket = opener.open(factories.get(own));
     connections.add(socket, own);
     return socket;
   }
@@ -120,12 +119,12 @@ final class SocketTls extends SSLSocketFactory {
 
   @Override
   public String[] getDefaultCipherSuites() {
-    return factories.getUnchecked(credentials.get()).getDefaultCipherSuites();
+    return factories.get(credentials.get()).getDefaultCipherSuites();
   }
 
   @Override
   public String[] getSupportedCipherSuites() {
-    return factories.getUnchecked(credentials.get()).getSupportedCipherSuites();
+    return factories.get(credentials.get()).getSupportedCipherSuites();
   }
 
   private final class FactoryOnly extends SSLContextSpi {

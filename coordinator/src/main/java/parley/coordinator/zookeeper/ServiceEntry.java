@@ -1,10 +1,7 @@
 package parley.coordinator.zookeeper;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import com.google.gson.JsonObject;
+import java.nio.charset.StandardCharsets;
 import parley.common.config.Host;
 import parley.common.config.ProcessKind;
 
@@ -27,24 +24,18 @@ public record ServiceEntry(ProcessKind kind, Host host, int port, int webPort) {
 
   /** Writes field by field, since Curator's serializer would take a tenth of a service's start. */
   byte[] json() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (JsonGenerator json = new JsonFactory().createGenerator(bytes)) {
-      json.writeStartObject();
-      json.writeStringField("name", kind.label());
-      json.writeStringField("id", host.name());
-      json.writeStringField("address", host.address());
-      json.writeNumberField("port", port);
-      json.writeStringField("serviceType", "DYNAMIC");
-      json.writeObjectFieldStart("payload");
-      json.writeNumberField("host", host.id());
-      if (webPort != 0) {
-        json.writeNumberField("webPort", webPort);
-      }
-      json.writeEndObject();
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException("memory takes all that is written", e);
+    JsonObject payload = new JsonObject();
+    payload.addProperty("host", host.id());
+    if (webPort != 0) {
+      payload.addProperty("webPort", webPort);
     }
-    return bytes.toByteArray();
+    JsonObject entry = new JsonObject();
+    entry.addProperty("name", kind.label());
+    entry.addProperty("id", host.name());
+    entry.addProperty("address", host.address());
+    entry.addProperty("port", port);
+    entry.addProperty("serviceType", "DYNAMIC");
+    entry.add("payload", payload);
+    return entry.toString().getBytes(StandardCharsets.UTF_8);
   }
 }

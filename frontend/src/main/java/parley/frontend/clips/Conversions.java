@@ -1,6 +1,6 @@
 package parley.frontend.clips;
 
-import com.google.common.cache.CacheBuilder;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.grpc.Channel;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -48,7 +48,11 @@ public final class Conversions {
 
   /** The time of the first timeout since the last answer, by the clip's id. */
   private final Map<Long, Long> silentSinceNanos =
-      CacheBuilder.newBuilder().maximumSize(SILENCES_KEPT).<Long, Long>build().asMap();
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .maximumSize(SILENCES_KEPT)
+          .<Long, Long>build()
+          .asMap();
 
   /** Takes this host's queue, and channels to the other hosts' frontends. */
   public Conversions(

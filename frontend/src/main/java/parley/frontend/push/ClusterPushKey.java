@@ -2,8 +2,8 @@ package parley.frontend.push;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import java.security.GeneralSecurityException;
@@ -28,7 +28,7 @@ public final class ClusterPushKey {
 
   /** Proofs by their claims, which change once an hour. Apple wants no new ones more often. */
   private final Cache<String, String> proofs =
-      CacheBuilder.newBuilder().maximumSize(REMEMBERED_MAX).build();
+      Caffeine.newBuilder().executor(Runnable::run).maximumSize(REMEMBERED_MAX).build();
 
   /** Takes the key from the log, with its private part. */
   public ClusterPushKey(Command.SetPushKey key) {

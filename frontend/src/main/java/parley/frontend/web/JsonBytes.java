@@ -1,35 +1,37 @@
 package parley.frontend.web;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import java.io.ByteArrayOutputStream;
+import com.google.common.io.CharStreams;
+import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
 /** Writes JSON in UTF-8 without building a tree. Any thread may call. */
 public final class JsonBytes {
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder().enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8).build();
 
   /** Writes one JSON value. */
   public interface Content {
-    void writeTo(JsonGenerator json) throws IOException;
+    void writeTo(JsonWriter json) throws IOException;
   }
 
   private JsonBytes() {}
 
   /** Returns the bytes that the content writes. */
   public static byte[] of(Content content) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
-    try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
+    return text(content).getBytes(StandardCharsets.UTF_8);
+  }
+
+  static String text(Content content) {
+    // A StringWriter would take a lock for each token.
+    StringBuilder text = new StringBuilder();
+    try (JsonWriter json = new JsonWriter(CharStreams.asWriter(text))) {
       content.writeTo(json);
     } catch (IOException e) {
       throw new UncheckedIOException("a value has no form in JSON", e);
     }
-    return bytes.toByteArray();
+    return text.toString();
   }
 
   /**

@@ -14,11 +14,14 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
 import parley.testing.Determinism;
+import parley.testing.Libraries;
 
 /** Keeps the shared packages free of libraries that only some modules need. */
 @AnalyzeClasses(packages = "parley.common", importOptions = DoNotIncludeTests.class)
 @ArchTag("exhaustive")
 class ArchitectureTest {
+
+  @ArchTest static final ArchRule oneLibraryForEachJob = Libraries.ONE_FOR_EACH_JOB;
 
   @ArchTest
   static final ArchRule configurationIsPlainValues =

@@ -1,10 +1,8 @@
 package parley.client.json;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import com.google.gson.stream.MalformedJsonException;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -12,10 +10,15 @@ import com.google.protobuf.util.JsonFormat;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
@@ -99,25 +102,49 @@ public final class JsonCall {
    * Protobuf's parser would silently drop a second object, a repeated field, or half a character.
    */
   private static void checkSyntax(String json) {
-    JsonNode tree;
+    JsonReader reader = new JsonReader(new StringReader(json));
     try {
-      tree =
-          new ObjectMapper()
-              .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-              .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-              .readTree(json);
-    } catch (JsonProcessingException e) {
-      String where = e.getLocation() == null ? "" : " at " + e.getLocation().offsetDescription();
+      if (reader.peek() != JsonToken.BEGIN_OBJECT) {
+        throw new IllegalArgumentException("the request must be a JSON object, such as {}");
+      }
+      checkTokens(reader);
+    } catch (IOException e) {
+      // The reader describes itself as "JsonReader at line 1 column 2 path $".
+      String where = reader.toString().replaceAll("^JsonReader| path (?s).*", "");
       throw new IllegalArgumentException(
           "the request is not valid JSON%s; write one object with distinct fields, in single quotes for the shell"
               .formatted(where),
           e);
     }
-    if (!tree.isObject()) {
-      throw new IllegalArgumentException("the request must be a JSON object, such as {}");
-    }
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(tree.toString())) {
-      throw new IllegalArgumentException("the request has an unpaired surrogate in a \\u escape");
+  }
+
+  private static void checkTokens(JsonReader reader) throws IOException {
+    Deque<Set<String>> namesByDepth = new ArrayDeque<>();
+    while (reader.peek() != JsonToken.END_DOCUMENT) {
+      switch (reader.peek()) {
+        case BEGIN_OBJECT -> {
+          reader.beginObject();
+          namesByDepth.push(new HashSet<>());
+        }
+        case END_OBJECT -> {
+          reader.endObject();
+          namesByDepth.pop();
+        }
+        case BEGIN_ARRAY -> reader.beginArray();
+        case END_ARRAY -> reader.endArray();
+        case NAME -> {
+          if (!namesByDepth.element().add(reader.nextName())) {
+            throw new MalformedJsonException("a field is repeated");
+          }
+        }
+        case STRING -> {
+          if (!StandardCharsets.UTF_8.newEncoder().canEncode(reader.nextString())) {
+            throw new IllegalArgumentException(
+                "the request has an unpaired surrogate in a \\u escape");
+          }
+        }
+        default -> reader.skipValue();
+      }
     }
   }
 

@@ -1,8 +1,10 @@
 package parley.client.discovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import parley.client.ServerAddress;
 
@@ -11,7 +13,6 @@ import parley.client.ServerAddress;
  * reads only plain fields, and never creates the classes that the text may name.
  */
 final class RegistryEntry {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private RegistryEntry() {}
 
@@ -21,10 +22,13 @@ final class RegistryEntry {
       return Optional.empty();
     }
     try {
-      JsonNode entry = JSON.readTree(data);
-      return Optional.of(
-          new ServerAddress(entry.path("address").asText(), entry.path("port").asInt()));
-    } catch (IOException | IllegalArgumentException notAnEntry) {
+      return JsonParser.parseString(new String(data, StandardCharsets.UTF_8))
+                  instanceof JsonObject entry
+              && entry.get("address") instanceof JsonPrimitive address
+              && entry.get("port") instanceof JsonPrimitive port
+          ? Optional.of(new ServerAddress(address.getAsString(), port.getAsInt()))
+          : Optional.empty();
+    } catch (JsonParseException | IllegalArgumentException notAnEntry) {
       return Optional.empty();
     }
   }

@@ -1,11 +1,11 @@
 package parley.frontend.mastodon.entities;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import java.io.IOException;
@@ -65,28 +65,27 @@ public final class Json {
   static byte[] bytes(Object... fields) {
     return JsonBytes.of(
         json -> {
-          json.writeStartObject();
+          json.beginObject();
           for (int i = 0; i < fields.length; i += 2) {
-            json.writeFieldName((String) fields[i]);
+            json.name((String) fields[i]);
             write(fields[i + 1], json);
           }
-          json.writeEndObject();
+          json.endObject();
         });
   }
 
-  private static void write(Object value, JsonGenerator json) throws IOException {
+  private static void write(Object value, JsonWriter json) throws IOException {
     if (value instanceof String text) {
-      json.writeString(text);
+      json.value(text);
     } else if (value instanceof List<?> list) {
-      json.writeStartArray();
+      json.beginArray();
       for (Object each : list) {
         write(each, json);
       }
-      json.writeEndArray();
-    } else if (value instanceof JsonElement || value instanceof JsonText) {
-      json.writeRawValue(value.toString());
+      json.endArray();
     } else {
-      json.writeObject(value);
+      // Null, booleans, numbers, trees and rendered values all print as JSON.
+      json.jsonValue(String.valueOf(value));
     }
   }
 

@@ -1,14 +1,10 @@
 package parley.client.cli.shared;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.StdSerializer;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import java.io.IOException;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSerializer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -27,43 +23,37 @@ import parley.common.terminal.Printable;
 /** Writes the output of {@code --json}: one object a line, without unknown and empty fields. */
 public final class Json {
 
-  private static final ObjectMapper MAPPER =
-      new ObjectMapper()
-          .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL)
-          .registerModule(
-              new SimpleModule()
-                  .addSerializer(Instant.class, ToStringSerializer.instance)
-                  .addSerializer(new OptionalContent()));
+  private static final Gson WHOLE_PICTURES =
+      new GsonBuilder()
+          .disableHtmlEscaping()
+          .registerTypeAdapter(
+              Instant.class,
+              (JsonSerializer<Instant>) (time, type, json) -> json.serialize(time.toString()))
+          .registerTypeAdapter(
+              Optional.class,
+              (JsonSerializer<Optional<?>>)
+                  (value, type, json) -> json.serialize(value.orElse(null)))
+          .create();
 
-  static {
-    JsonInclude.Value unlessEmpty =
-        JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, null);
-    MAPPER.configOverride(Optional.class).setIncludeAsProperty(unlessEmpty);
-    MAPPER.configOverride(Picture.class).setInclude(unlessEmpty);
-  }
+  private static final Gson GSON =
+      WHOLE_PICTURES
+          .newBuilder()
+          .registerTypeAdapter(
+              Picture.class,
+              (JsonSerializer<Picture>) (picture, type, json) -> withoutEmptyTexts(picture))
+          .create();
 
   private Json() {}
 
-  private static final class OptionalContent extends StdSerializer<Optional<?>> {
-    OptionalContent() {
-      super(Optional.class, false);
-    }
-
-    @Override
-    public boolean isEmpty(SerializerProvider values, Optional<?> optional) {
-      return optional.isEmpty();
-    }
-
-    @Override
-    public void serialize(Optional<?> optional, JsonGenerator out, SerializerProvider values)
-        throws IOException {
-      values.defaultSerializeValue(optional.orElse(null), out);
-    }
+  private static JsonObject withoutEmptyTexts(Picture picture) {
+    JsonObject fields = WHOLE_PICTURES.toJsonTree(picture).getAsJsonObject();
+    fields.asMap().values().removeIf(new JsonPrimitive("")::equals);
+    return fields;
   }
 
   private record NotificationFields(
       long index,
-      Enum<?> kind,
+      String kind,
       String user,
       Optional<Instant> time,
       Optional<Map<String, Object>> post,
@@ -155,7 +145,7 @@ public final class Json {
     return of(
         new NotificationFields(
             notification.index(),
-            details.matter().isPresent() ? details.matter().get() : notification.kind(),
+            details.matter().map(Enum::name).orElse(notification.kind().name()),
             notification.user().isEmpty() ? null : notification.user(),
             notification.time(),
             notification.post().map(PostFields::of),
@@ -170,10 +160,6 @@ public final class Json {
   }
 
   private static String write(Object fields) {
-    try {
-      return Printable.json(MAPPER.writeValueAsString(fields));
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(fields + " cannot be written as JSON", e);
-    }
+    return Printable.json(GSON.toJson(fields));
   }
 }

@@ -2,8 +2,8 @@ package parley.client.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -172,7 +172,7 @@ class StatusTableTest {
   }
 
   @Test
-  void aWarningMakesNoHostLookDown() throws Exception {
+  void aWarningMakesNoHostLookDown() {
     String warning = "the certificate for clients expires on 2027-01-04";
     Host warned = host(1, warning, "leader", 1, PRIMARY);
     ClusterStatus cluster =
@@ -181,13 +181,13 @@ class StatusTableTest {
     List<String> lines = new StatusTable(Style.PLAIN).of(cluster).lines().toList();
     assertThat(cells(lines.get(1))).startsWith("1", "127.0.0.1", "primary", "0");
     assertThat(lines).last().isEqualTo("host 1: " + warning);
-    JsonNode json = new ObjectMapper().readTree(StatusJson.of(cluster)).path("hosts").path(0);
-    assertThat(json.path("reachable").asBoolean()).isTrue();
-    assertThat(json.path("problem").asText()).isEqualTo(warning);
+    JsonObject json = host(cluster, 0);
+    assertThat(json.get("reachable").getAsBoolean()).isTrue();
+    assertThat(json.get("problem").getAsString()).isEqualTo(warning);
   }
 
   @Test
-  void hostThatCopiesPicturesSaysHowManyItLacks() throws Exception {
+  void hostThatCopiesPicturesSaysHowManyItLacks() {
     Replica newcomer =
         new Replica("standby", false, 4, 1_195, 76, 0, 7, 950, 432, "1.2", 12_300, "");
     Host full = host(3, "no room for pictures", "", 1, newcomer);
@@ -204,9 +204,9 @@ class StatusTableTest {
             "");
     assertThat(new StatusTable(Style.PLAIN).of(cluster).lines().skip(4))
         .containsExactly("host 3: 12,300 pictures to copy", "host 3: no room for pictures");
-    JsonNode hosts = new ObjectMapper().readTree(StatusJson.of(cluster)).path("hosts");
-    assertThat(hosts.path(0).path("picturesToCopy").asLong(-1)).isZero();
-    assertThat(hosts.path(1).path("picturesToCopy").asLong()).isEqualTo(12_300);
+
+    assertThat(host(cluster, 0).get("picturesToCopy").getAsLong()).isZero();
+    assertThat(host(cluster, 1).get("picturesToCopy").getAsLong()).isEqualTo(12_300);
   }
 
   @Test
@@ -254,17 +254,17 @@ class StatusTableTest {
   }
 
   @Test
-  void jsonLeavesOutWhatIsUnknown() throws Exception {
-    JsonNode cluster = new ObjectMapper().readTree(StatusJson.of(CLUSTER));
-    assertThat(cluster.path("primary").asInt()).isEqualTo(1);
-    JsonNode standby = cluster.path("hosts").path(1);
-    assertThat(standby.path("lag").asInt()).isEqualTo(5);
-    assertThat(standby.path("zooKeeper").asText()).isEqualTo("leader");
+  void jsonLeavesOutWhatIsUnknown() {
+
+    assertThat(json(CLUSTER).get("primary").getAsInt()).isEqualTo(1);
+    JsonObject standby = host(CLUSTER, 1);
+    assertThat(standby.get("lag").getAsInt()).isEqualTo(5);
+    assertThat(standby.get("zooKeeper").getAsString()).isEqualTo("leader");
     assertThat(standby.has("problem")).isFalse();
-    JsonNode gone = cluster.path("hosts").path(2);
-    assertThat(gone.path("reachable").asBoolean(true)).isFalse();
+    JsonObject gone = host(CLUSTER, 2);
+    assertThat(gone.get("reachable").getAsBoolean()).isFalse();
     assertThat(gone.has("role")).isFalse();
-    assertThat(gone.path("problem").asText()).isEqualTo("the disk is full");
+    assertThat(gone.get("problem").getAsString()).isEqualTo("the disk is full");
   }
 
   private static List<String> cells(String line) {
@@ -293,7 +293,7 @@ class StatusTableTest {
   }
 
   @Test
-  void aSearchNoticeIsALineButNoProblem() throws Exception {
+  void aSearchNoticeIsALineButNoProblem() {
     Replica indexing =
         new Replica("standby", false, 4, 1_195, 76, 0, 7, 950, 432, "1.2", 0, "indexing");
     ClusterStatus cluster =
@@ -309,9 +309,17 @@ class StatusTableTest {
             "");
     assertThat(new StatusTable(Style.PLAIN).of(cluster).lines().skip(4))
         .containsExactly("host 3: indexing");
-    JsonNode hosts = new ObjectMapper().readTree(StatusJson.of(cluster)).path("hosts");
-    assertThat(hosts.path(0).has("searchNotice")).isFalse();
-    assertThat(hosts.path(1).path("searchNotice").asText()).isEqualTo("indexing");
-    assertThat(hosts.path(1).has("problem")).isFalse();
+
+    assertThat(host(cluster, 0).has("searchNotice")).isFalse();
+    assertThat(host(cluster, 1).get("searchNotice").getAsString()).isEqualTo("indexing");
+    assertThat(host(cluster, 1).has("problem")).isFalse();
+  }
+
+  private static JsonObject json(ClusterStatus cluster) {
+    return JsonParser.parseString(StatusJson.of(cluster)).getAsJsonObject();
+  }
+
+  private static JsonObject host(ClusterStatus cluster, int position) {
+    return json(cluster).getAsJsonArray("hosts").get(position).getAsJsonObject();
   }
 }
