@@ -73,7 +73,6 @@
     <httpclient.version>5.7</httpclient.version>
     <nimbusOidc.version>11.39.1</nimbusOidc.version>
     <jsoup.version>1.24.1</jsoup.version>
-    <neko.version>5.8.0</neko.version>
     <angusMail.version>2.0.5</angusMail.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
@@ -363,11 +362,6 @@
         <groupId>org.jsoup</groupId>
         <artifactId>jsoup</artifactId>
         <version>${jsoup.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.htmlunit</groupId>
-        <artifactId>neko-htmlunit</artifactId>
-        <version>${neko.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.angus</groupId>

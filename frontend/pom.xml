@@ -122,11 +122,6 @@
       <groupId>org.jsoup</groupId>
       <artifactId>jsoup</artifactId>
     </dependency>
-    <!-- The charset labels of the WHATWG Encoding standard. -->
-    <dependency>
-      <groupId>org.htmlunit</groupId>
-      <artifactId>neko-htmlunit</artifactId>
-    </dependency>
     <!-- Single sign-on. -->
     <dependency>
       <groupId>com.nimbusds</groupId>
