@@ -84,7 +84,6 @@ public final class TokenRenewal {
 
   private Optional<Command.RenewToken> renewal(
       Principal.SignedIn caller, PrivateAccount account, Command.Token token) {
-
     caller.lease().expiresMs = Math.max(caller.lease().expiresMs, token.expiresMs());
     if (time.nowMs() < dueMs(token.expiresMs())) {
       caller.lease().dueMs = dueMs(token.expiresMs());

@@ -61,7 +61,6 @@ final class Entitlements {
    * user who waits. Blocks as {@link HostSteps} do.
    */
   void apply(String user, Person person) {
-
     host.sync();
     PrivateAccount account = host.accountOrBlank(user);
     if (!account.identity().equals(person.identity())) {

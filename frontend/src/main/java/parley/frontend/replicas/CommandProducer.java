@@ -99,7 +99,6 @@ public final class CommandProducer {
    */
   public CommandProducer(
       long producerId, int submissionBytesMax, Delay delay, LongConsumer onIssued) {
-
     this.producerId = producerId;
     this.submissionBytesMax = submissionBytesMax;
 

@@ -26,7 +26,6 @@ final class CommandCodec {
   private final Entry.Builder message;
 
   private CommandCodec(parley.log.Entry entry) {
-
     message =
         Entry.newBuilder()
             .setProducerId(entry.producerId())
@@ -206,7 +205,7 @@ final class CommandCodec {
         message.getTimeMs());
   }
 
-  /** Converts an entry to a message . */
+  /** Converts an entry to a message. */
   static Entry encode(parley.log.Entry entry) {
     return new CommandCodec(entry).with(entry.command()).build();
   }

@@ -458,20 +458,23 @@ public final class EntryCodec {
 
   /** Converts a post to a message. */
   public static Post message(Command.Post post) {
-    return Post.newBuilder()
-        .setAuthor(post.author())
-        .setText(post.text())
-        .setSeconds(post.seconds())
-        .setNanos(post.nanos())
-        .setHasTime(post.hasTime())
-        .setWriter(post.key().writer())
-        .setSequence(post.key().sequence())
-        .setScheduled(post.key().scheduled())
-        .setTimeMs(post.timeMs())
-        .setEditedMs(post.editedMs())
-        .setParent(post.parent())
-        .setMore(post.more())
-        .build();
+    Post.Builder message =
+        Post.newBuilder()
+            .setAuthor(post.author())
+            .setText(post.text())
+            .setSeconds(post.seconds())
+            .setNanos(post.nanos())
+            .setHasTime(post.hasTime())
+            .setWriter(post.key().writer())
+            .setSequence(post.key().sequence())
+            .setScheduled(post.key().scheduled())
+            .setTimeMs(post.timeMs())
+            .setEditedMs(post.editedMs())
+            .setParent(post.parent());
+    if (!post.more().isEmpty()) {
+      message.setMore(post.more());
+    }
+    return message.build();
   }
 
   /** Converts a push subscription to a message. */

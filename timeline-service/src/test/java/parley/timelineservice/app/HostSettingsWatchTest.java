@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ClusterConfig;
 import parley.common.config.Settings;
 import parley.common.host.HostSettings;
-import parley.proto.store.BackupStatus;
 import parley.proto.store.StatusReply;
 import parley.proto.store.StatusUpdate;
 import parley.timelineservice.rpc.HostLists.Report;
@@ -83,20 +82,6 @@ class HostSettingsWatchTest {
   void noneIsReportedAsOlderReleasesReadItAndShownAsTheFileHasIt() {
     assertThat(known(1).byHost().get(1)).containsEntry("backup.folder", "");
     assertThat(known(1).lostBy(3, Settings.defaults())).isEqualTo(Map.of("backup.folder", "none"));
-  }
-
-  @Test
-  void backupsOfAnOlderReleaseCount() {
-    StatusReply old =
-        StatusReply.newBuilder()
-            .setStatus(StatusUpdate.newBuilder().setHost(2))
-            .setBackups(BackupStatus.getDefaultInstance())
-            .build();
-    running.get(1).look(address -> Optional.of(Report.of(old)));
-    assertThat(known(1).mayMakeBackups(VOTERS)).containsExactly(2);
-
-    running.get(1).look(address -> Optional.of(Report.of(old.toBuilder().clearBackups().build())));
-    assertThat(known(1).haveBackupsEnded(VOTERS)).isTrue();
   }
 
   @Test

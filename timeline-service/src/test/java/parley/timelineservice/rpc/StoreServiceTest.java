@@ -61,7 +61,7 @@ class StoreServiceTest {
   private static final byte[] HTTP2_PREFACE =
       "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.US_ASCII);
 
-  private static final String HELLO = "hello { host: 1 producer_id: 7 complete: true }";
+  private static final String HELLO = "hello { host: 1 producer_id: 7 complete: true format: 36 }";
 
   private static final int POST_BYTES = 1_000;
 
@@ -264,11 +264,12 @@ class StoreServiceTest {
     second.become(2, true);
     assertRefused("not known", "");
     assertRefused("has to begin", "confirm_read {}");
-    assertRefused("has to begin", "hello { host: 1 producer_id: 7 }", "confirm_read {}");
-    assertRefused("may not speak", "hello { host: 0 producer_id: 7 complete: true }");
-    assertRefused("may not speak", "hello { host: 9 producer_id: 7 complete: true }");
-    assertRefused("may not speak", "hello { host: 1 producer_id: 0 complete: true }");
-    assertRefused("may not speak", HELLO, "hello { host: 1 producer_id: 8 complete: true }");
+    assertRefused("has to begin", "hello { host: 1 producer_id: 7 format: 36 }", "confirm_read {}");
+    assertRefused("may not speak", "hello { host: 0 producer_id: 7 complete: true format: 36 }");
+    assertRefused("may not speak", "hello { host: 9 producer_id: 7 complete: true format: 36 }");
+    assertRefused("may not speak", "hello { host: 1 producer_id: 0 complete: true format: 36 }");
+    assertRefused(
+        "may not speak", HELLO, "hello { host: 1 producer_id: 8 complete: true format: 36 }");
     assertRefused("", HELLO, "submit { producer_id: 8 }");
     String name = "x".repeat(1_025);
     assertRefused("names", "hello {" + "names: '' ".repeat(1_001) + "}");
@@ -285,7 +286,12 @@ class StoreServiceTest {
 
   private ScriptedClient<FollowRequest, Applied> follow(long fromIndex, int take) {
     ScriptedClient<FollowRequest, Applied> client = client(take);
-    toFirst.follow(FollowRequest.newBuilder().setFromIndex(fromIndex).build(), client);
+    toFirst.follow(
+        FollowRequest.newBuilder()
+            .setFromIndex(fromIndex)
+            .setFormat(EntryCodec.FLOOR_FORMAT)
+            .build(),
+        client);
     return client;
   }
 
@@ -519,7 +525,9 @@ class StoreServiceTest {
     assertThatThrownBy(() -> FakeHost.blocking(busy).status(StatusRequest.getDefaultInstance()))
         .hasMessageContaining("RESOURCE_EXHAUSTED");
     ScriptedClient<FollowRequest, Applied> follow = client(1);
-    busy.follow(FollowRequest.newBuilder().setFromIndex(1).build(), follow);
+    busy.follow(
+        FollowRequest.newBuilder().setFromIndex(1).setFormat(EntryCodec.FLOOR_FORMAT).build(),
+        follow);
     assertEnded(follow, Status.Code.RESOURCE_EXHAUSTED, "Too many reads");
   }
 
@@ -540,36 +548,34 @@ class StoreServiceTest {
   }
 
   @Test
-  void olderFrontendGetsNoEntryOnceTheLogHasGroups() {
+  void aFrontendGetsNoEntryBelowTheFloorOrOnceTheLogIsNewer() {
     apply(1);
-    ScriptedClient<FollowRequest, Applied> older = follow(1);
-    ScriptedClient<FollowRequest, Applied> current = client(ScriptedClient.EVERYTHING);
+    ScriptedClient<FollowRequest, Applied> ancient = client(ScriptedClient.EVERYTHING);
     toFirst.follow(
-        FollowRequest.newBuilder().setFromIndex(2).setFormat(EntryCodec.GROUP_FORMAT).build(),
-        current);
+        FollowRequest.newBuilder().setFromIndex(1).setFormat(EntryCodec.FLOOR_FORMAT - 1).build(),
+        ancient);
+    assertEnded(ancient, Status.Code.FAILED_PRECONDITION, "upgrade its host");
+    assertThat(ancient.received).isEmpty();
+
+    ScriptedClient<FollowRequest, Applied> older = follow(1);
     soon().until(() -> !older.received.isEmpty());
-    raiseFormat(EntryCodec.GROUP_FORMAT);
+    raiseFormat(EntryCodec.FLOOR_FORMAT + 1);
     apply(1);
-    assertEnded(older, Status.Code.FAILED_PRECONDITION, "upgrade its host");
+    assertEnded(older, Status.Code.FAILED_PRECONDITION, "format " + (EntryCodec.FLOOR_FORMAT + 1));
     assertThat(older.received).extracting(Applied::getCount).containsExactly(1);
-    assertEnded(follow(1), Status.Code.FAILED_PRECONDITION, "format 10");
-    soon().until(() -> !current.received.isEmpty());
-    raiseFormat(EntryCodec.GROUP_FORMAT + 1);
-    apply(1);
-    assertEnded(current, Status.Code.FAILED_PRECONDITION, "format 11");
   }
 
   @Test
-  void olderFrontendCannotWriteOnceTheLogHasGroups() throws Exception {
+  void olderFrontendCannotWriteOnceTheLogIsNewer() throws Exception {
     first.become(1, true);
     var older = connect(toFirst);
     older.send(message(HELLO));
     soon().until(() -> first.streamMessages.size() == 1);
-    raiseFormat(EntryCodec.GROUP_FORMAT);
+    raiseFormat(37);
     older.send(message("confirm_read {}"));
-    assertEnded(older, Status.Code.FAILED_PRECONDITION, "format 10");
+    assertEnded(older, Status.Code.FAILED_PRECONDITION, "format 37");
     var current = connect(toFirst);
-    current.send(message("hello { host: 1 producer_id: 8 complete: true format: 10 }"));
+    current.send(message("hello { host: 1 producer_id: 8 complete: true format: 37 }"));
     current.send(message("confirm_read {}"));
     soon().until(() -> first.streamMessages.size() == 3);
   }

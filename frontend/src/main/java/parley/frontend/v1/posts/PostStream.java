@@ -125,7 +125,6 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     Command.Post command = PostPipeline.assemble(draft, defaults, services.time().nowMs());
     // Each format and each valid batch.bytes.max allow a bare text.
     if (!command.more().isEmpty()) {
-
       services.writer().check(Write.of(command).by(caller()).sizedBy("post.text"));
     }
     take(command);

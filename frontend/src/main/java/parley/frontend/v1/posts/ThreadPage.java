@@ -75,7 +75,6 @@ final class ThreadPage {
     replies = branches.posts();
     ancestors = isFirst ? nearestAncestors() : List.of();
     if (branches.cutAfter() > 0) {
-
       ThreadCursor cursor = ThreadSlice.after(order.get(branches.cutAfter() - 1));
       nextToken = new ThreadSlice.Position(post, cursor).token(call);
     } else if (branches.next() >= 0) {

@@ -124,7 +124,6 @@ public record UpcomingMethod() {
 
   /** Reads the entries of a signed-in reader. Blocks. */
   private static ListUpcomingResponse read(Call call, ListUpcomingRequest request) {
-
     long nowMs = call.services().time().nowMs();
     SheetRequest.Builder which = SheetRequest.newBuilder();
     if (!request.getGroup().isEmpty()) {

@@ -132,7 +132,6 @@ public record FollowMethods(Pages pages) {
    * name.
    */
   private static boolean unfollowFor(Call call, String follower, String followee) {
-
     return call.submit(Write.of(new Command.Unfollow(follower, followee)).by(Principal.OPERATOR))
         .check(Outcome.INVALID_USER);
   }

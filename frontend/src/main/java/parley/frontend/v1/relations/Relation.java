@@ -46,7 +46,6 @@ record Relation(Call call, NamedUser user, NamedUser other) {
 
   /** Fails unless the other user exists for this one. The log's outcomes ignore most blocks. */
   Profile requireOther() {
-
     call.sync();
     Optional<Profile> found = findOther();
     if (found.isEmpty()) {

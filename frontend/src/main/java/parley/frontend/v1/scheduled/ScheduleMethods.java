@@ -157,7 +157,6 @@ public record ScheduleMethods(PersonalRulesCache personal) {
   }
 
   private static long create(Call call, PendingPost pending) {
-
     pending.checkSize(call, "text");
     checkPublishable(call, pending);
     call.requireRoom("scheduled posts");

@@ -49,7 +49,6 @@ public record PlannedSeries(
 
   /** Reads the series of the caller's groups. */
   public static List<PlannedSeries> read(Call call, SheetRequest.Builder which) {
-
     return call
         .ask(Lookup.sheets(which.setPart(SheetRequest.Part.SERIES).setLimit(READ_MAX)))
         .getSeriesList()

@@ -76,7 +76,6 @@ public record SearchMethods(FrontendServices services, Pages pages) {
         request.getPageToken(),
         request.getRange(),
         (stretch, viewer) -> {
-
           // A search in one user's posts also finds them if the viewer has muted this user.
           boolean isFor = all || viewer.reader(call).muting().equals(author.name());
           HistoryRequest.Builder which =

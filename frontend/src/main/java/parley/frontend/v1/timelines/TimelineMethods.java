@@ -260,7 +260,6 @@ public record TimelineMethods(FrontendServices services, Pages pages, TalkReader
       marks.setTalk(talks.findId(call, talks.currentReader(call, user), request.getTalk()));
     }
     if (request.getAnnouncement() != 0) {
-
       call.sync();
       marks.setAnnouncement(
           request.getAnnouncementVersion() != 0
@@ -290,7 +289,6 @@ public record TimelineMethods(FrontendServices services, Pages pages, TalkReader
   }
 
   private static Command.MarkRead read(String user, MarkReadRequest request) {
-
     return new Command.MarkRead(
         user,
         request.getIndex(),

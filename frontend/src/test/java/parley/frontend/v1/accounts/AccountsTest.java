@@ -203,7 +203,6 @@ class AccountsTest {
 
   @Test
   void fullWidthAndPlainLettersAreTheSamePassword() {
-
     ParleyClient upgraded = cluster.parleyClient(2);
     upgraded.call(ParleyGrpc.getCreateUserMethod(), "name: 'uma' password: 'ｓａｋｕｒａ　2024ｶﾞ'");
     signIn("uma", "sakura 2024ガ");

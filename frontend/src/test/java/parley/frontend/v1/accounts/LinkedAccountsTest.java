@@ -165,7 +165,6 @@ class LinkedAccountsTest {
   void strangersLearnTheProvider() {
     assertThat(provider(anybody)).isEmpty();
     try (FakeCluster configured = new FakeProvider().cluster()) {
-
       configured.store().setCommunity(true, CommunitySettings.Joiners.INVITED);
 
       assertThat(provider(configured.parleyClient(2))).isEqualTo("id.example");

@@ -67,7 +67,6 @@ public record RestoredAccess(boolean keepsSignIns, Restriction restriction) {
       register(replay, id, current); // It replaces the producer of an earlier restore.
     }
     if (restricts) {
-
       Command set =
           new Command.SetCommunity(
               saved.settings().with(wanted.closed(), wanted.joiners()), saved.index());
