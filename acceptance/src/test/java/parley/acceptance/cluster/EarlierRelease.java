@@ -12,8 +12,6 @@ import org.opentest4j.TestAbortedException;
  * upgraded. The build stays in target/releases for later runs.
  */
 public final class EarlierRelease {
-  /** The releases whose timeline service runs H2's exit hook on SIGTERM. */
-  public static final List<String> WITH_EXIT_HOOK = List.of("0.1", "0.2", "0.3", "0.4");
 
   private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(20);
 
@@ -25,7 +23,7 @@ public final class EarlierRelease {
   /**
    * Builds a release, and returns its Parley home.
    *
-   * @param number such as 0.3
+   * @param number such as 1.5
    * @throws TestAbortedException if the history is missing. With CI=true the test fails instead
    */
   public static Path build(String number) throws IOException, InterruptedException {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,9 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
+import parley.frontend.fake.FakeStore;
 import parley.frontend.v1.ParleyService;
 import parley.frontend.web.MastodonRoutes;
-import parley.log.EntryCodec;
 import parley.testing.Sampled;
 
 /** Plays each model against three frontends with faults, and requires linearizable histories. */
@@ -45,10 +46,10 @@ class HistoriesTest {
     boolean isReached(Workload workload, int rounds);
   }
 
-  private static Workload play(String model, int format, long seed, Goal goal) {
+  private static Workload play(String model, Consumer<FakeStore> fault, long seed, Goal goal) {
     try (FakePushService push = FakePushService.inMemory();
         FakeCluster cluster = push.cluster()) {
-      cluster.store().setFormat(format);
+      fault.accept(cluster.store());
       cluster.store().setTime(1_797_622_200_000L);
       SimulatedHosts hosts = new SimulatedHosts(cluster, seed);
       FakePhone phone = push.phone();
@@ -77,7 +78,7 @@ class HistoriesTest {
     Workload played =
         play(
             model,
-            EntryCodec.FORMAT,
+            store -> {},
             SEED,
             (workload, rounds) -> rounds >= ROUNDS && workload.idleRows().isEmpty());
 
@@ -91,21 +92,15 @@ class HistoriesTest {
   void everyFieldIsLinearizableWithOtherSeeds(String model) {
     assertThat(LongStream.rangeClosed(2, 3).boxed())
         .flatMap(
-            seed ->
-                play(model, EntryCodec.FORMAT, seed, (workload, rounds) -> rounds == 15)
-                    .anomalies())
+            seed -> play(model, store -> {}, seed, (workload, rounds) -> rounds == 15).anomalies())
         .isEmpty();
   }
 
-  /** Without preconditions in the log, hosts behave like release 1.1. Not every seed shows it. */
+  /** Without preconditions in the log, concurrent writes race. Not every seed shows it. */
   @ParameterizedTest
-  @CsvSource({
-    "profile, (name|about|fields), 21",
-    "defaults, language, 21",
-    "defaults, sign-in, 21"
-  })
+  @CsvSource({"profile, (name|about|fields)", "defaults, language", "defaults, sign-in"})
   @Tag("exhaustive")
-  void knownAnomalyIsFound(String model, String field, int format) {
+  void knownAnomalyIsFound(String model, String field) {
     Pattern expected = Pattern.compile("^" + model + " " + field);
 
     Predicate<Workload> hasAnomaly =
@@ -114,7 +109,12 @@ class HistoriesTest {
     Optional<Workload> found =
         LongStream.range(SEED, SEED + 6)
             .mapToObj(
-                seed -> play(model, format, seed, (workload, rounds) -> hasAnomaly.test(workload)))
+                seed ->
+                    play(
+                        model,
+                        FakeStore::ignorePreconditions,
+                        seed,
+                        (workload, rounds) -> hasAnomaly.test(workload)))
             .filter(hasAnomaly)
             .findFirst();
 

@@ -1,8 +1,10 @@
 package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.EarlierRelease;
 import parley.acceptance.cluster.LocalCluster;
@@ -28,6 +31,8 @@ import parley.acceptance.cluster.RealHosts;
 import parley.acceptance.cluster.StoredPost;
 import parley.client.v1.ParleyClient;
 import parley.common.config.ProcessKind;
+import parley.log.EntryCodec;
+import parley.testing.Release;
 
 /** Recovers from a faulty release: by cutting the log, or with a backup and the release before. */
 @Tag("operations")
@@ -50,8 +55,9 @@ class BadDayIT {
         .getDeclaredMethod(method)
         .insertBefore(
             "if ($1.toString().indexOf(\"poison\") >= 0) throw new IllegalStateException();");
-    try (FileSystem jar =
-        FileSystems.newFileSystem(home.resolve("lib/parley-timeline-service-0.1.0-SNAPSHOT.jar"))) {
+    try (DirectoryStream<Path> jars =
+            Files.newDirectoryStream(home.resolve("lib"), "parley-timeline-service-*.jar");
+        FileSystem jar = FileSystems.newFileSystem(jars.iterator().next())) {
       Files.write(jar.getPath(broken.getName().replace('.', '/') + ".class"), broken.toBytecode());
     }
     return home;
@@ -90,9 +96,10 @@ class BadDayIT {
 
   @Test
   void releaseBeforeRestoresAFileThatWasWrittenDuringPosts() throws Exception {
-    Path old = EarlierRelease.build("1.2");
+    Release last = Release.last();
+    Path old = EarlierRelease.build(last.number());
     hosts = LocalCluster.create(RealHosts.home());
-    hosts.addSettings("format.max=25");
+    hosts.addSettings("format.max=" + last.format());
     hosts.startSingleHost();
     String file = folder.resolve("backup").toString();
     try (ParleyClient client = ParleyClient.connect(hosts.frontend(1).toString())) {
@@ -110,39 +117,36 @@ class BadDayIT {
             .await(TIMEOUT)
             .orThrow()
             .output()
-            .replaceAll("(?s).*whole: |\\. Taken.*", "");
+            .replaceAll("(?s).*whole: |(;|\\. Taken).*", "");
     hosts.stop(1).orThrow();
 
     hosts.install(1, old);
     assertThat(onHost(1, "restore", file, "--yes")).contains("Host 1 holds " + summary);
   }
 
-  @Test
-  void formatRisesOnlyAfterADailyBackupOrWhenTheOperatorSkipsIt() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void formatRisesOnlyAfterADailyBackupOrWhenTheOperatorSkipsIt(boolean skips) throws Exception {
+    assumeThat(EntryCodec.FORMAT).isGreaterThan(EntryCodec.FLOOR_FORMAT);
     hosts = LocalCluster.create(RealHosts.home());
     Path backups = folder.resolve("unmounted");
-    hosts.addSettings("backup.folder=" + backups, "format.max=23");
+    hosts.addSettings("backup.folder=" + backups, "format.max=" + EntryCodec.FLOOR_FORMAT);
     hosts.startSingleHost();
-    awaitStatus("log format 23");
+    awaitStatus("log format " + EntryCodec.FLOOR_FORMAT);
 
-    restartWithFormat(24);
-    awaitStatus("stays in format 23 until");
-    onHost(1, "backup", "--skip-for-upgrade");
-    awaitStatus("log format 24");
-
-    restartWithFormat(25);
-    awaitStatus("stays in format 24 until");
-    Files.createDirectory(backups);
-    awaitStatus("log format 25");
-    assertThat(backups.resolve("host1")).isDirectoryContaining("glob:**.backup");
-  }
-
-  private void restartWithFormat(int format) throws Exception {
     hosts.stop(1).orThrow();
-    Path conf = hosts.conf().resolve("parley.conf");
-    Files.writeString(
-        conf, Files.readString(conf).replaceAll("format.max=\\d+", "format.max=" + format));
+    hosts.addSettings("format.max=newest");
     hosts.start(1).orThrow();
+    awaitStatus("stays in format %d until".formatted(EntryCodec.FLOOR_FORMAT));
+    if (skips) {
+      onHost(1, "backup", "--skip-for-upgrade");
+    } else {
+      Files.createDirectory(backups);
+    }
+    awaitStatus("log format " + EntryCodec.FORMAT);
+    if (!skips) {
+      assertThat(backups.resolve("host1")).isDirectoryContaining("glob:**.backup");
+    }
   }
 
   private void awaitStatus(String words) {

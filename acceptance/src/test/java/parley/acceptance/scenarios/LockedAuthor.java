@@ -10,8 +10,8 @@ import java.util.List;
 import parley.acceptance.cluster.LocalCluster;
 
 /**
- * The writer of the {@link Penfriends} uses log format 17 over HTTP, during and after an upgrade:
- * she locks her account, posts to followers, schedules a post and adds a profile field.
+ * The writer of the {@link Penfriends} uses HTTP after an upgrade: she locks her account, posts to
+ * followers, schedules a post and adds a profile field.
  */
 record LockedAuthor(Penfriends users) implements Operated {
   static final String SECRET = "for my followers";
@@ -43,21 +43,6 @@ record LockedAuthor(Penfriends users) implements Operated {
             "/api/v1/statuses",
             "{'status': 'for tomorrow', 'scheduled_at': '%s'}".formatted(tomorrow)),
         new Write("PATCH", WRITER, "{'fields': {'items': [{'name': 'Room', 'value': '12'}]}}"));
-  }
-
-  /** Requires that an old and an upgraded host refuse every write, and publish nothing. */
-  void requireNotYet(int oldHost, int newHost) throws Exception {
-    for (Write write : writes()) {
-      assertThat(write(oldHost, write).statusCode()).as("%s", write).isIn(400, 404, 422);
-      HttpResponse<String> refusal = write(newHost, write);
-      assertThat(refusal.statusCode()).as("%s", write).isGreaterThanOrEqualTo(400);
-      if (write.path().startsWith(WRITER)) {
-        assertThat(refusal.body()).contains("UPGRADE_PENDING");
-      }
-    }
-    assertThat(read(newHost, WRITER + "/posts", users.writersToken()))
-        .contains(Penfriends.MISTYPED)
-        .doesNotContain(SECRET, "for tomorrow");
   }
 
   /** Requires that every write works, and that a follower from before the upgrade has access. */

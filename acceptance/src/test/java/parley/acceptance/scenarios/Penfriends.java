@@ -1,12 +1,10 @@
 package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.acceptance.scenarios.Scenario.PATIENCE;
 
 import example.WatchingProgram;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +18,6 @@ import parley.client.v1.Groups;
 import parley.client.v1.NewPost;
 import parley.client.v1.PageRequest;
 import parley.client.v1.ParleyClient;
-import parley.client.v1.Post;
 import parley.client.v1.PostDetails;
 import parley.client.v1.Talks;
 import parley.frontend.fake.FakePhone;
@@ -29,7 +26,7 @@ import parley.proto.v1.SetPushRequest;
 
 /**
  * Two users with passwords, who want edits, messages, announcements and a phone that rings. Their
- * accounts, their tokens and one mistyped post may come from any release.
+ * accounts, their tokens and one mistyped post may come from the last release.
  *
  * @param mistyped the index of the writer's post
  */
@@ -45,11 +42,11 @@ record Penfriends(LocalCluster hosts, String writersToken, String friendsToken, 
   static final String NEIGHBOUR = "penneighbour";
 
   private static final String PASSWORD = "a good password";
-  private static final String NOT_YET = "not all hosts run this release yet";
+
   private static final Duration PROGRAM_TIMEOUT = Duration.ofMinutes(1);
   private static final PageRequest ALL = PageRequest.first(0);
 
-  /** Creates the users and the post, with calls that the first release knows. */
+  /** Creates the users and the post. */
   static Penfriends of(LocalCluster hosts) throws Exception {
     String writersToken;
     String friendsToken;
@@ -72,33 +69,7 @@ record Penfriends(LocalCluster hosts, String writersToken, String friendsToken, 
     return get(anybody.accounts().signIn(name, PASSWORD, "test"));
   }
 
-  /** Requires that a host of this or an earlier release refuses all four, and changes nothing. */
-  void requireNotYet(int host, FakePhone phone) throws Exception {
-    try (ParleyClient writer = connect(hosts, host, writersToken)) {
-      NewPost early = NewPost.of("too early");
-      for (CompletableFuture<?> call :
-          List.of(
-              writer.talks(WRITER).send(List.of(FRIEND), early, List.of()),
-              writer.updatePost(WRITER, mistyped, early, List.of()),
-              writer.community().announce(WRITER, early, List.of()))) {
-        assertThatThrownBy(() -> get(call)).message().containsIgnoringCase(NOT_YET);
-      }
-      assertThat(get(writer.posts(WRITER, ALL)).items()).map(Post::text).containsExactly(MISTYPED);
-    }
-    try (PlainParley plain = new PlainParley(hosts.frontend(host))) {
-      assertThatThrownBy(() -> plain.call(friendsToken).setPush(subscription(phone)))
-          .isInstanceOfSatisfying(
-              StatusRuntimeException.class,
-              e -> {
-                if (!isUnknownCall(e)) {
-                  assertThat(e).hasMessageContaining(NOT_YET);
-                }
-              });
-      assertThat(pushKey(plain)).isEmpty();
-    }
-  }
-
-  /** Waits until each host shows the key for push, and so knows that all run this release. */
+  /** Waits until each host shows the key for push. */
   void awaitPushKey() {
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
       try (PlainParley plain = new PlainParley(hosts.frontend(host))) {
@@ -108,18 +79,7 @@ record Penfriends(LocalCluster hosts, String writersToken, String friendsToken, 
   }
 
   private static String pushKey(PlainParley plain) {
-    try {
-      return plain.call().getCommunity(GetCommunityRequest.getDefaultInstance()).getPushKey();
-    } catch (StatusRuntimeException e) {
-      if (isUnknownCall(e)) {
-        return "";
-      }
-      throw e;
-    }
-  }
-
-  private static boolean isUnknownCall(StatusRuntimeException e) {
-    return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+    return plain.call().getCommunity(GetCommunityRequest.getDefaultInstance()).getPushKey();
   }
 
   /**
@@ -213,19 +173,6 @@ record Penfriends(LocalCluster hosts, String writersToken, String friendsToken, 
           .containsExactly(index);
       PATIENCE.await(
           "the phone rings", () -> phone.rings().stream().anyMatch(ring -> ring.id() == index));
-    }
-  }
-
-  /** Requires that a host of any release refuses groups with the reason, and publishes nothing. */
-  void requireNoGroupsYet(int host) throws Exception {
-    try (ParleyClient writer = connectWithGroups(host, writersToken)) {
-      Groups groups = writer.groups(WRITER);
-      for (CompletableFuture<?> call :
-          List.of(
-              groups.create(GROUP, true), groups.post(GROUP, NewPost.of("too early"), List.of()))) {
-        assertThatThrownBy(() -> get(call)).message().containsIgnoringCase(NOT_YET);
-      }
-      assertThat(get(writer.posts(WRITER, ALL)).items()).map(Post::text).containsExactly(MISTYPED);
     }
   }
 

@@ -2,7 +2,6 @@ package parley.acceptance.scenarios;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.acceptance.scenarios.CodeUser.SIGNED_IN;
 import static parley.acceptance.scenarios.CodeUser.outcome;
 import static parley.client.v1.ParleyClient.await;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.ActiveFault;
 import parley.acceptance.cluster.CommandRun;
-import parley.acceptance.cluster.EarlierRelease;
 import parley.acceptance.cluster.Equipment;
 import parley.acceptance.cluster.Fault.Kind;
 import parley.acceptance.cluster.InLaboratory;
@@ -35,20 +33,18 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.RealHosts;
 import parley.client.v1.ParleyClient;
-import parley.common.config.ProcessKind;
 import parley.frontend.fake.FakePasskey;
-import parley.log.EntryCodec;
 import parley.proto.v1.AddPasskeyRequest;
 import parley.proto.v1.CreatePasskeyChallengeRequest;
 import parley.proto.v1.CreatePasskeyOptionsRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SignInRequest;
 
-/** Second factors hold with a wrong clock, a dead host, a restore and a host of an old release. */
+/** Second factors hold with a wrong clock, a dead host and a restore. */
 @InLaboratory
 @Tag("operations")
 class SecondFactorIT implements Scenario {
-  private static final String WITHOUT_SECOND_FACTORS = "1.0";
+
   private static final List<Integer> HOSTS = List.of(1, 2, 3);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -73,7 +69,7 @@ class SecondFactorIT implements Scenario {
 
   @Test
   void codesWorkAtEveryHostWhileOneClockIsWrong() throws Exception {
-    create(RealHosts.home(), Equipment.PLAIN.withClocks());
+    create(Equipment.PLAIN.withClocks());
     start();
     int primary = hosts.awaitPrimary();
     for (int wrong : List.of(primary, primary % LocalCluster.COUNT + 1)) {
@@ -91,7 +87,7 @@ class SecondFactorIT implements Scenario {
 
   @Test
   void passkeyCeremoniesEndAtAnotherHostAfterTheFirstHasDied() throws Exception {
-    create(RealHosts.home(), Equipment.PLAIN);
+    create(Equipment.PLAIN);
     setWebAddress("http://localhost:" + hosts.web(1).port());
     start();
     CodeUser ann = CodeUser.create(hosts, 1, "ann");
@@ -115,7 +111,7 @@ class SecondFactorIT implements Scenario {
 
   @Test
   void aBackupHasNoCodeSecretAndItsRestoreKeepsTheOtherFactors() throws Exception {
-    create(RealHosts.home(), Equipment.PLAIN);
+    create(Equipment.PLAIN);
     setWebAddress(FakePasskey.ORIGIN);
     start();
     CodeUser before = CodeUser.create(hosts, 1, "ann");
@@ -151,38 +147,8 @@ class SecondFactorIT implements Scenario {
     assertThat(signIn(2, passkey.get(challenge(3)))).isEqualTo(SIGNED_IN);
   }
 
-  @Test
-  void aHostOfAnEarlierReleaseNeverSignsInAnAccountWithASecondFactor() throws Exception {
-    Path old = EarlierRelease.build(WITHOUT_SECOND_FACTORS);
-    create(old, Equipment.PLAIN);
-    hosts.install(1, RealHosts.home());
-    hosts.install(2, RealHosts.home());
-    start();
-    assertThatThrownBy(() -> CodeUser.create(hosts, 1, "ann"))
-        .hasMessageContaining("not all hosts run this release yet");
-
-    restart(3, RealHosts.home()).orThrow();
-    hosts.awaitServing();
-    String raised = "The log is of format %d ".formatted(EntryCodec.FORMAT);
-    Path log = hosts.log(ProcessKind.TIMELINE_SERVICE, 3);
-    PATIENCE.await("the log has the newest format", () -> Files.readString(log).contains(raised));
-    CodeUser ann = CodeUser.create(hosts, 1, "ann");
-
-    CommandRun.Result refused = restart(3, old);
-    assertThat(refused.status()).isNotZero();
-    assertThat(refused.errors()).contains("its log is of format " + EntryCodec.FORMAT);
-    assertThat(ann.signIn(3, "")).isEqualTo("UNREACHABLE");
-    assertThat(hosts.process(ProcessKind.FRONTEND, 3))
-        .as("it runs, but does not serve")
-        .isPresent();
-    assertThat(ann.signIn(1, "")).isEqualTo("SECOND_FACTOR_REQUIRED");
-    try (ParleyClient client = ann.connect(1)) {
-      assertThat(await(client.accounts().signIns("ann"))).as("from before the factor").hasSize(2);
-    }
-  }
-
-  private void create(Path release, Equipment equipment) throws Exception {
-    hosts = LocalCluster.create(release, Network.ofThisProcess(), equipment);
+  private void create(Equipment equipment) throws Exception {
+    hosts = LocalCluster.create(RealHosts.home(), Network.ofThisProcess(), equipment);
     hosts.addSettings(Laboratory.PLAINTEXT_HOSTS);
   }
 
@@ -196,12 +162,6 @@ class SecondFactorIT implements Scenario {
   private void start() throws Exception {
     hosts.start();
     hosts.awaitServing();
-  }
-
-  private CommandRun.Result restart(int host, Path release) throws Exception {
-    hosts.stop(host).orThrow();
-    hosts.install(host, release);
-    return hosts.start(host);
   }
 
   private void onHost(int host, String... command) throws Exception {

@@ -1,9 +1,5 @@
 package parley.acceptance.scenarios;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -14,8 +10,6 @@ import parley.acceptance.cluster.StoredPost;
 import parley.client.v1.Conversations;
 import parley.client.v1.NewPost;
 import parley.client.v1.Outbox;
-import parley.client.v1.Page;
-import parley.client.v1.PageRequest;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Post;
@@ -27,7 +21,6 @@ import parley.client.v1.Reaction;
  * what the guests of all hosts post.
  */
 record Visitors(int host, ParleyClient client, Queue<StoredPost> heard) implements AutoCloseable {
-  private static final String NOT_YET = "not all hosts run this release yet";
 
   /**
    * Begins to watch.
@@ -72,22 +65,8 @@ record Visitors(int host, ParleyClient client, Queue<StoredPost> heard) implemen
     post(NewPost.of(text).inReplyTo(post));
   }
 
-  /** Whether the host takes a like; if not, it says what is missing. */
-  boolean like(long post) throws InterruptedException {
-    try {
-      ParleyClient.await(conversations().add(Reaction.LIKE, post));
-      return true;
-    } catch (ParleyException e) {
-      assertThat(e).hasMessageContaining(NOT_YET);
-      return false;
-    }
-  }
-
-  /** The host takes posts, but neither likes nor replies. */
-  void requireOnlyPosts(long post) throws InterruptedException, ParleyException {
-    assertThat(like(post)).isFalse();
-    assertThatThrownBy(() -> reply(post, "I have not")).hasMessageContaining(NOT_YET);
-    post("I cannot say what I have");
+  void like(long post) throws InterruptedException, ParleyException {
+    ParleyClient.await(conversations().add(Reaction.LIKE, post));
   }
 
   /** A post with what others made of it. */
@@ -97,19 +76,6 @@ record Visitors(int host, ParleyClient client, Queue<StoredPost> heard) implemen
 
   private Conversations conversations() {
     return client.conversations("guest" + host);
-  }
-
-  /** All posts of a user, newest first. */
-  List<Post> posts(String author) throws InterruptedException, ParleyException {
-    List<Post> all = new ArrayList<>();
-    Optional<PageRequest> next = Optional.of(PageRequest.first(1_000));
-    while (next.isPresent()) {
-      PageRequest request = next.get();
-      Page<Post> page = ParleyClient.await(client.posts(author, request));
-      all.addAll(page.items());
-      next = page.next().map(request::from);
-    }
-    return all;
   }
 
   @Override

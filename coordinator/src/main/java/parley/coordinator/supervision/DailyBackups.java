@@ -116,7 +116,7 @@ public final class DailyBackups {
       tenth.pause(failures == 0 ? POLL_MS : retries.afterMs(failures));
       try {
         while (hasWork()
-            && !tenth.tryRun(nextClaim(), helper -> attempt(helper::run, helper.cancelled()))) {
+            && !tenth.tryBackUp(nextClaim(), helper -> attempt(helper::run, helper.cancelled()))) {
           tenth.pause(POLL_MS);
         }
       } catch (IOException | RuntimeException e) {

@@ -8,8 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.host.UpgradeBackup;
 import parley.coordinator.supervision.ClusterLock.Claim;
 
 /**
@@ -85,7 +87,15 @@ public final class TenthProcess implements AutoCloseable {
 
   /** Runs a job likewise, but with the given claim. */
   public boolean tryRun(Claim claim, Job job) throws IOException, InterruptedException {
-    return hostServes() && run(claim, new CompletableFuture<>(), job);
+    return allProcesses(HostProcess.SERVING::equals) && run(claim, new CompletableFuture<>(), job);
+  }
+
+  /** Runs a backup likewise, but also while the frontend waits for an {@link UpgradeBackup}. */
+  boolean tryBackUp(Claim claim, Job job) throws IOException, InterruptedException {
+    return allProcesses(
+            doing ->
+                doing.equals(HostProcess.SERVING) || doing.endsWith(UpgradeBackup.NEWER_FORMAT))
+        && run(claim, new CompletableFuture<>(), job);
   }
 
   /** Runs an urgent job likewise, after killing the process of any other job on any host. */
@@ -99,9 +109,10 @@ public final class TenthProcess implements AutoCloseable {
     return lock.run(claim, cancelled, lost -> job.run(new HelperProcess(arguments.data(), lost)));
   }
 
-  private boolean hostServes() {
+  private boolean allProcesses(Predicate<String> doing) {
     return ProcessState.ofHost(arguments.folder()).stream()
-        .allMatch(process -> process.doing().equals(HostProcess.SERVING));
+        .map(ProcessState::doing)
+        .allMatch(doing);
   }
 
   /** Stops all workers, and kills the running process. */

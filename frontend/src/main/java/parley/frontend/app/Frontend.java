@@ -432,7 +432,7 @@ public final class Frontend implements AutoCloseable {
     loop.every(
         CALLS_MS,
         () -> {
-          services.openCalls().giveUpExpired(loop.nanoTime());
+          services.openCalls().giveUpExpired(loop.nanoTime(), links.replicas().awaitsFloor());
           services.gate().dropUnwanted();
           links.reads().dropUnwanted();
           links.reader().dropUnwanted();

@@ -1,6 +1,7 @@
 package parley.frontend.app;
 
 import java.util.function.Consumer;
+import parley.common.host.UpgradeBackup;
 import parley.frontend.replicas.Availability;
 
 /** Decides whether the frontend serves, and reports each change. Owned by the loop. */
@@ -17,6 +18,7 @@ final class ServingState {
   private final Consumer<Boolean> healthChecks;
   private final Frontend.Listener listener;
   private boolean serving;
+  private boolean awaitsFloor;
 
   ServingState(
       ClusterLinks links,
@@ -40,6 +42,9 @@ final class ServingState {
     } else if (serving && links.primary().brokenMs() > BROKEN_MS_MAX) {
       setServing(false);
       listener.onWaiting("a primary");
+    } else if (!serving && awaitsFloor != links.replicas().awaitsFloor()) {
+      awaitsFloor = !awaitsFloor;
+      listener.onWaiting(awaitsFloor ? UpgradeBackup.NEWER_FORMAT : "a primary");
     }
   }
 

@@ -91,8 +91,12 @@ public final class OpenCalls {
     }
   }
 
-  /** Ends calls that have waited too long. Call it several times a second. */
-  public void giveUpExpired(long nowNanos) {
+  /**
+   * Ends calls that have waited too long. Call it several times a second.
+   *
+   * @param isUpgrading whether the log has yet to rise to the floor (R18)
+   */
+  public void giveUpExpired(long nowNanos, boolean isUpgrading) {
     long waitNanos = TimeUnit.MILLISECONDS.toNanos(waitMs);
     while (!calls.isEmpty()) {
       OpenCall call = calls.iterator().next();
@@ -103,7 +107,9 @@ public final class OpenCalls {
       call.giveUp(
           new ApiError(
                   ErrorReason.HOSTS_UNAVAILABLE,
-                  "no primary has answered within %d ms; try again".formatted(waitMs))
+                  isUpgrading
+                      ? "the hosts are upgrading their data; try again later"
+                      : "no primary has answered within %d ms; try again".formatted(waitMs))
               .status());
     }
   }

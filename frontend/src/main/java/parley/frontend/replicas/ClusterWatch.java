@@ -75,6 +75,11 @@ public final class ClusterWatch {
     public boolean answers() {
       return !reply.getRole().isEmpty();
     }
+
+    /** Returns whether the host is the primary, and frontends can use it. */
+    public boolean serves() {
+      return reply.getStatus().getServing() && Replicas.hasFloor(reply.getStatus());
+    }
   }
 
   /**

@@ -123,7 +123,7 @@ public final class Replicas {
         .filter(
             watch ->
                 isAlive(watch.host)
-                    && watch.hasFloor()
+                    && hasFloor(watch.statusUpdate)
                     && watches.containsKey(watch.statusUpdate.getPrimaryHost()))
         .map(
             watch ->
@@ -133,6 +133,25 @@ public final class Replicas {
                     watch.statusUpdate.getServing()
                         && watch.statusUpdate.getPrimaryHost() == watch.host))
         .max(Comparator.comparing(Primary::serving).thenComparingLong(Primary::epoch));
+  }
+
+  /** No frontend serves below the floor, so no other code asks for an older format (R18). */
+  static boolean hasFloor(StatusUpdate status) {
+    return status.getFormat() >= EntryCodec.FLOOR_FORMAT;
+  }
+
+  /** Returns whether a replica leads, but has yet to raise a log with data to the floor. */
+  public boolean awaitsFloor() {
+    for (int host : hosts) {
+      StatusUpdate status = watches.get(host).statusUpdate;
+      if (isAlive(host)
+          && status.getServing()
+          && status.getAppliedIndex() > 0
+          && !hasFloor(status)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the clock that primaries set. */
@@ -171,7 +190,7 @@ public final class Replicas {
   public boolean isFresh(int host) {
     Watch watch = watches.get(host);
     return isAlive(host)
-        && watch.hasFloor()
+        && hasFloor(watch.statusUpdate)
         && watch.statusUpdate.getPrimaryHost() != 0
         && watch.silence() + TimeUnit.MILLISECONDS.toNanos(watch.statusUpdate.getPrimarySilentMs())
             < silentNanos;
@@ -279,11 +298,6 @@ public final class Replicas {
         call.cancel("the replica is silent");
         reopenSoon();
       }
-    }
-
-    /** No frontend serves below the floor, so no other code asks for an older format (R18). */
-    boolean hasFloor() {
-      return statusUpdate.getFormat() >= EntryCodec.FLOOR_FORMAT;
     }
 
     long silence() {

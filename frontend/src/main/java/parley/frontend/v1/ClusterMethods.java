@@ -136,7 +136,7 @@ public record ClusterMethods(
           .setWebAddress(pages.getOrDefault(host.id(), ""))
           .setProblem(host.problem())
           .setVersion(reply.getVersion())
-          .setServing(reply.getStatus().getServing())
+          .setServing(host.serves())
           .setEpoch(reply.getStatus().getEpoch())
           .setAppliedIndex(reply.getStatus().getAppliedIndex())
           .setCommittedSlot(reply.getStatus().getCommittedSlot())

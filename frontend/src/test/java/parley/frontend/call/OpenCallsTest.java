@@ -16,6 +16,7 @@ class OpenCallsTest {
 
   private final OpenCalls calls = new OpenCalls(WAIT_MS, 4_096, () -> true);
   private final List<String> givenUp = new ArrayList<>();
+  private String lastReason;
 
   private OpenCall call(String name, Duration age) {
     return call(name, age, "home");
@@ -37,6 +38,7 @@ class OpenCallsTest {
       @Override
       public void giveUp(Status status) {
         givenUp.add(name + " " + status.getCode());
+        lastReason = status.getDescription();
       }
     };
   }
@@ -82,9 +84,17 @@ class OpenCallsTest {
     calls.remove(over);
     calls.add(call("young", Duration.ZERO));
 
-    calls.giveUpExpired(0);
-    calls.giveUpExpired(0);
+    calls.giveUpExpired(0, false);
+    calls.giveUpExpired(0, false);
 
     assertThat(givenUp).containsExactly("old UNAVAILABLE", "older UNAVAILABLE");
+    assertThat(lastReason).startsWith("no primary has answered");
+  }
+
+  @Test
+  void namesTheUpgradeAsTheCauseWhileTheLogIsBelowTheFloor() {
+    calls.add(call("old", Duration.ofMillis(WAIT_MS + 1)));
+    calls.giveUpExpired(0, true);
+    assertThat(lastReason).startsWith("the hosts are upgrading their data");
   }
 }

@@ -155,6 +155,7 @@ public final class FakeStore implements AutoCloseable {
   private int roundTrips;
   private long timeMs;
   private int format = EntryCodec.FORMAT;
+  private boolean ignoresPreconditions;
   private int statusFormatMax = Integer.MAX_VALUE;
 
   /** Starts all hosts; host 1 is primary. The store closes the network when it closes. */
@@ -492,6 +493,25 @@ public final class FakeStore implements AutoCloseable {
   /** Lets status updates report no newer format, as if later updates were delayed. */
   public synchronized void limitFormatInStatus(int max) {
     statusFormatMax = max;
+  }
+
+  /** Applies all later writes unconditionally, so that a test can show that it notices a race. */
+  public synchronized void ignorePreconditions() {
+    ignoresPreconditions = true;
+  }
+
+  private static Entry withoutPreconditions(Entry entry) {
+    Command command =
+        entry.command() instanceof Command.SetProfile set
+            ? new Command.SetProfile(set.name(), set.profile())
+            : entry.command();
+    return new Entry(
+        entry.producerId(),
+        entry.sequence(),
+        entry.authenticated(),
+        entry.deed(),
+        entry.group(),
+        command);
   }
 
   /** Not all hosts know more than this format of the log; until this is called they know all. */
@@ -1193,7 +1213,11 @@ public final class FakeStore implements AutoCloseable {
         EntryCodec.check(entries, producer, submit.getFirstSequence(), submit.getCount());
         EntryCodec.writeTimes(entries, timeMs);
         raiseFormat();
-        for (Result result : timeline.apply(EntryCodec.decode(entries)).results()) {
+        List<Entry> decoded = EntryCodec.decode(entries);
+        if (ignoresPreconditions) {
+          decoded = decoded.stream().map(FakeStore::withoutPreconditions).toList();
+        }
+        for (Result result : timeline.apply(decoded).results()) {
           Result.Executed executed =
               result instanceof Result.Duplicate again
                   ? new Result.Executed(again.outcome(), 0)

@@ -1,6 +1,7 @@
 package parley.timelineservice.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
@@ -20,17 +21,16 @@ import parley.timelineservice.replica.PeerCheck;
 class RollingUpgradeTest {
 
   private static final int NEW = EntryCodec.FORMAT;
-  private static final int OLD = NEW - 1;
+  private static final int OLD = EntryCodec.FLOOR_FORMAT;
 
   @TempDir Path folder;
 
   @Test
   void theFormatOfTheLogRisesWhenAllHostsKnowItAndNobodyGoesBackThen() throws Exception {
+    assumeThat(NEW).isGreaterThan(OLD);
     try (ThreeReplicas replicas = new ThreeReplicas(folder)) {
       replicas.begin();
-      restart(replicas, 1, OLD);
-      restart(replicas, 2, OLD);
-      restart(replicas, 3, OLD);
+
       awaitFormat(replicas, OLD);
 
       restart(replicas, 1, NEW);
@@ -53,6 +53,29 @@ class RollingUpgradeTest {
           .contains(
               "The log is of format %d by now, and host 2 knows format %d".formatted(NEW, OLD));
       replicas.post("and posts go on");
+    }
+  }
+
+  @Test
+  void aHostThatIsTwoReleasesBehindIsRefusedWithTheStepsAndTheOthersGoOn() throws Exception {
+    try (ThreeReplicas replicas = new ThreeReplicas(folder)) {
+      replicas.begin();
+      replicas.stop(3);
+      replicas.release(OLD - 1);
+      replicas.startWithEmptyFolder(3);
+      await()
+          .atMost(ThreeReplicas.PATIENCE)
+          .ignoreExceptions()
+          .untilAsserted(
+              () ->
+                  assertThat(replicas.status(1).getObjectionsList())
+                      .singleElement()
+                      .asString()
+                      .contains(
+                          "host 3 is more than one release behind", "stop all hosts, install"));
+      replicas.post("without host 3");
+      assertThat(replicas.get(3).format()).as("it has copied nothing").isZero();
+      replicas.nobodyHalted();
     }
   }
 

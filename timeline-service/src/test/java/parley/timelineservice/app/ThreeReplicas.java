@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.proto.store.CreateUser;
 import parley.proto.store.Entry;
 import parley.proto.store.Post;
@@ -51,7 +52,7 @@ final class ThreeReplicas implements AutoCloseable {
   private final SentMessages sent = new SentMessages();
   private final Map<Integer, String> addresses = new ConcurrentSkipListMap<>();
   private final Map<Integer, LocalReplica> replicas = new ConcurrentSkipListMap<>();
-  private int format;
+  private int format = EntryCodec.FLOOR_FORMAT;
   private long incarnation = INCARNATION;
   private StoreClient client;
   private volatile long sequence = 1;
@@ -111,7 +112,9 @@ final class ThreeReplicas implements AutoCloseable {
     return Files.move(data(folder, host), away);
   }
 
-  /** Who starts from now on is of a release that knows this format of the log; at first it is 0. */
+  /**
+   * Sets the newest log format of the replicas that start from now on. At first it is the floor.
+   */
   void release(int newestFormat) {
     format = newestFormat;
   }

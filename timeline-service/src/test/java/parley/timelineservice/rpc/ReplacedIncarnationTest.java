@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import parley.log.EntryCodec;
 import parley.timelineservice.replica.PeerCheck;
 
 /** A machine that returns at its successor's address lacks that successor's promises (R17). */
@@ -102,7 +103,7 @@ class ReplacedIncarnationTest {
         new TreeSet<>(List.of(1, 2, 3)),
         Set.of(4),
         0,
-        1,
+        EntryCodec.FORMAT,
         disk,
         (why, cause) -> {
           throw new AssertionError(why, cause);

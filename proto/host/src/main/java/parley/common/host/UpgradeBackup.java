@@ -10,6 +10,9 @@ import java.nio.file.Path;
  * coordinator deletes that file after the backup. Thread-safe.
  */
 public final class UpgradeBackup {
+  /** What a frontend waits for while a primary leads a log below the floor (R18). */
+  public static final String NEWER_FORMAT = "a newer log format; see parley status";
+
   private final Path request;
 
   /** Takes the host's folder. */
