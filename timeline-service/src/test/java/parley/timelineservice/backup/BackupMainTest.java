@@ -68,6 +68,8 @@ import parley.timelineservice.testing.TestLog;
 /** The commands as operators call them. */
 @Tag("exhaustive")
 class BackupMainTest {
+  /** A restore raises an older log to the floor, and registers its producer. */
+  private static final int SLOTS_OF_RAISE = 2;
 
   @TempDir Path folder;
   private Path conf;
@@ -155,7 +157,7 @@ class BackupMainTest {
 
     DurableState one = stateOf(1);
     DurableState two = stateOf(2);
-    assertThat(one.committedSlot()).isEqualTo(3).isEqualTo(two.committedSlot());
+    assertThat(one.committedSlot()).isEqualTo(3 + SLOTS_OF_RAISE).isEqualTo(two.committedSlot());
     assertThat(one.backup()).isNotZero().isEqualTo(two.backup());
     assertThat(one.incarnation()).isNotIn(11L, two.incarnation());
     assertThat(one.voter()).isFalse();
@@ -326,7 +328,7 @@ class BackupMainTest {
 
     assertThat(onHost(1, "recover", file.toString(), "--before-slot=5", "--yes").out())
         .contains("1 user and 3 posts");
-    assertThat(stateOf(1).committedSlot()).isEqualTo(4);
+    assertThat(stateOf(1).committedSlot()).isEqualTo(4 + SLOTS_OF_RAISE);
     assertThat(data.resolve("host1/timeline.before-1")).isNotEmptyDirectory();
   }
 
@@ -483,7 +485,7 @@ class BackupMainTest {
 
     CommandRun restored = fromInput(() -> onHost(2, "restore", "/dev/stdin"));
     assertThat(restored.err()).isEmpty();
-    assertThat(stateOf(2).committedSlot()).isEqualTo(3);
+    assertThat(stateOf(2).committedSlot()).isEqualTo(3 + SLOTS_OF_RAISE);
     assertThat(timeline(2).resolveSibling("timeline.backup")).doesNotExist();
 
     Path pipe = pipe();
@@ -579,7 +581,7 @@ class BackupMainTest {
     for (int host = 1; host <= 2; host++) {
       assertThat(timeline(host)).isSymbolicLink();
       assertThat(timeline(host).resolveSibling("timeline.before-1")).doesNotExist();
-      assertThat(stateOf(host).committedSlot()).isEqualTo(3);
+      assertThat(stateOf(host).committedSlot()).isEqualTo(3 + SLOTS_OF_RAISE);
     }
     try (Stream<Path> found = Files.list(disk)) {
       assertThat(found.map(each -> each.getFileName().toString()))

@@ -320,7 +320,7 @@ class RestoredAccessTest {
         .contains(ENDED, "left --readers members --joiners invited on every other host");
     assertThat(tokens(survivor)).isZero();
     int format = read(survivor, storage -> storage.timeline().format());
-    assertThat(format).as("the first that can close").isEqualTo(EntryCodec.COMMUNITY_FORMAT);
+    assertThat(format).isEqualTo(EntryCodec.FLOOR_FORMAT);
     restore(fresh, file, "--readers", "members", "--joiners", "invited");
     assertThat(id(fresh)).isEqualTo(id(survivor));
     assertThat(hash(fresh)).isEqualTo(hash(survivor));
