@@ -26,8 +26,8 @@ public final class EntryCodec {
   /**
    * The newest format of the log that this release knows. A release that adds a command or a field,
    * or changes the effect of one, adds 1 here. No host may propose it before {@link
-   * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
-   * constants below name the others.
+   * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0. The
+   * constants below name those that code refers to, and releases.md describes all.
    */
   public static final int FORMAT = 37;
 
@@ -41,14 +41,6 @@ public final class EntryCodec {
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
    */
   public static final int CONVERSATION_FORMAT = 2;
-
-  /** The first format with pictures. */
-  public static final int PICTURE_FORMAT = 3;
-
-  /**
-   * The first format with unlisted posts, hidden pictures, blurred previews, and mutes that end.
-   */
-  public static final int AUDIENCE_FORMAT = 4;
 
   /** The first format with the settings of a community, standings, links, blocks and reports. */
   public static final int COMMUNITY_FORMAT = 5;
@@ -99,18 +91,6 @@ public final class EntryCodec {
   /** The first format with protected accounts, scheduled posts and profile fields. */
   public static final int PROTECTED_FORMAT = 17;
 
-  /**
-   * The first format in which a user's default audience can be her followers. It adds no field, but
-   * keeps out older hosts, which would publish her posts.
-   */
-  public static final int FOLLOWERS_DEFAULT_FORMAT = 18;
-
-  /** The first format with retention, see {@link RetentionPolicy}. */
-  public static final int RETENTION_FORMAT = 19;
-
-  /** The first format with quotes and link previews. */
-  public static final int QUOTE_FORMAT = 20;
-
   /** The first format with passkeys and one-time codes. */
   public static final int SECOND_FACTOR_FORMAT = 21;
 
@@ -122,9 +102,6 @@ public final class EntryCodec {
    * but keeps out older hosts, which would not erase these checksums with their texts.
    */
   public static final int COMMAND_FILE_FORMAT = 23;
-
-  /** The first format with videos and sound files, and with the lists of posts that have media. */
-  public static final int CLIP_FORMAT = 24;
 
   /** Adds reply, quote and message policies, closed threads, and the community's {@link Asset}s. */
   public static final int POLICY_FORMAT = 25;
@@ -146,9 +123,6 @@ public final class EntryCodec {
 
   /** The first format with sign-up sheets. */
   public static final int SHEET_FORMAT = 30;
-
-  /** The first format that records restores, and can sign everybody out after one. */
-  public static final int RESTORE_FORMAT = 31;
 
   /**
    * The first format with provisional removals from groups, and with moderation in a group whose

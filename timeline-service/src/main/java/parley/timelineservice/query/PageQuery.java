@@ -130,7 +130,7 @@ final class PageQuery {
       reply.setReadIndex(
           community.accounts().packed(community.users().id(request.getViewer())).read().timeline());
     }
-    return reply.setHasDetails(true);
+    return reply;
   }
 
   /** Returns the answered posts, those of the newest replies first. */

@@ -79,8 +79,7 @@ final class Schema {
     CREATE TABLE slots(first_index BIGINT PRIMARY KEY, slot BIGINT NOT NULL,
       effective_count INT NOT NULL, ineffective INT ARRAY, digest BIGINT NOT NULL)
     """,
-    // Used by an older release, to which hosts may return. It has its index of posts here, up to
-    // the replica's indexed_index.
+    // Unused, like the replica's indexed_index, but a part of the data format.
     """
     CREATE TABLE author_index(segment INT, first_author INT, last_index BIGINT NOT NULL,
       entries VARBINARY NOT NULL, PRIMARY KEY(segment, first_author))
