@@ -159,8 +159,7 @@ class Tab {
   #module(url) {
     if (!this.#modules.has(url.href)) {
       const initializeImportMeta = meta => Object.assign(meta, { url: url.href });
-      const importModuleDynamically = imported =>
-        this.#evaluate(imported.startsWith('/') ? new URL(`.${imported}`, PAGE) : new URL(imported, url));
+      const importModuleDynamically = imported => this.#evaluate(new URL(imported, url));
       const options = { context: this.window, identifier: url.href, initializeImportMeta, importModuleDynamically };
       this.#modules.set(url.href, new vm.SourceTextModule(readFileSync(url, 'utf8'), options));
     }

@@ -95,6 +95,9 @@ test('fills the gaps of merged cells only on request', () => {
 });
 
 for (const [name, bytes = name] of [
+  ['Mia Berg'],
+  ['Anna Weiß'],
+  ['Lisa Schüßler'],
   ['José Muñoz'],
   ['Hélène François'],
   ['Þórður Søren Åberg'],

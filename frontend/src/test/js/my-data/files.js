@@ -2,13 +2,13 @@
 
 const MARKS = { efbbbf: 'utf-8', fffe: 'utf-16le', feff: 'utf-16be' };
 
-/** Follows the File API: a byte order mark comes first, then a known label, and then UTF-8. */
+/** Follows the File API: a byte order mark comes first, and then the label. */
 class FileReader {
-  /** @param {Blob} blob @param {string | null} label */
+  /** @param {Blob} blob @param {string} label */
   async readAsText(blob, label) {
     const bytes = Buffer.from(await blob.arrayBuffer());
     const mark = Object.keys(MARKS).find(hex => bytes.toString('hex', 0, 3).startsWith(hex));
-    const decoder = new TextDecoder(MARKS[mark] ?? label?.match(/^windows-1252$/i)?.[0] ?? 'utf-8');
+    const decoder = new TextDecoder(MARKS[mark] ?? label);
     // Unless it streams, Node 20 decodes Windows-1252 as Latin-1.
     this.result = decoder.decode(bytes, { stream: true }) + decoder.decode();
     this.onload();
@@ -16,4 +16,4 @@ class FileReader {
 }
 
 /** @param {{window: object}} tab */
-export const allowFiles = tab => Object.assign(tab.window, { FileReader, TextDecoder, TextEncoder, atob });
+export const allowFiles = tab => Object.assign(tab.window, { FileReader, TextDecoder, TextEncoder });

@@ -21,10 +21,6 @@ import { t } from '../i18n/translate.js';
  * @property {boolean} keepNotifications
  */
 
-/** The library is large. With an absolute path, it is not among the files that every tab loads and saves. */
-const DETECTOR = '/my-data/jschardet-4.1.0.mjs';
-/** A list of names is too short to tell more encodings apart. */
-const ENCODINGS = ['utf-8', 'utf-8-sig', 'utf-16', 'windows-1252'];
 const MEGABYTES_MAX = 2;
 const ROWS_MAX = 10_000;
 const SEPARATORS = [',', ';', '\t', '|'];
@@ -128,12 +124,19 @@ function columns(records, kind) {
   return [address, title ?? beside, address + 2, address + 1];
 }
 
+/** @param {ArrayBuffer} bytes */
+function isUtf8(bytes) {
+  try {
+    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** @param {Blob} blob @returns {Promise<string>} */
 async function decode(blob) {
-  const { detect } = await import(DETECTOR).catch(cause => {
-    throw new Error(t('That didn’t work. Reload the page, and try again.'), { cause });
-  });
-  const { encoding } = detect(new Uint8Array(await blob.arrayBuffer()), { detectEncodings: ENCODINGS });
+  const encoding = isUtf8(await blob.arrayBuffer()) ? 'utf-8' : 'windows-1252';
   return new Promise((resolve, reject) => {
     const reader = new FileReader(); // unlike TextDecoder, it follows a byte order mark
     reader.onload = () => resolve(String(reader.result));
