@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import parley.proto.replication.Identity.Backup;
 
 /**
  * Decides to which format the log may rise (R18). Every host that takes part knows the floor, so
@@ -21,6 +20,13 @@ public final class FormatAgreement {
   static final String TOO_OLD = "more than one release behind";
 
   private static final String SKIP = "to skip it, run parley backup --skip-for-upgrade there";
+
+  /** The state of a host's backup before a rise. The names are those in replication.proto. */
+  public enum Backup {
+    NONE,
+    OWED,
+    MADE
+  }
 
   /** The newest format that a host accepts now, and the backup that it makes before a rise. */
   public record Offer(int format, Backup backup) {}

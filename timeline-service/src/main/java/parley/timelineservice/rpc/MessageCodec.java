@@ -1,5 +1,6 @@
 package parley.timelineservice.rpc;
 
+import com.google.common.base.Enums;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import parley.log.EntryCodec;
+import parley.proto.replication.Identity.Backup;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.Envelope;
@@ -35,7 +37,7 @@ final class MessageCodec {
         .addAllVoters(identity.voters())
         .setCluster(identity.cluster())
         .setFormat(identity.offer().format())
-        .setBackup(identity.offer().backup())
+        .setBackup(Backup.valueOf(identity.offer().backup().name()))
         .setDurableRecords(identity.fingerprint().durableRecords())
         .setAppliedIndex(identity.fingerprint().appliedIndex())
         .setDigest(identity.fingerprint().digest())
@@ -48,7 +50,10 @@ final class MessageCodec {
         proto.getIncarnation(),
         new TreeSet<>(proto.getVotersList()),
         proto.getCluster(),
-        new FormatAgreement.Offer(proto.getFormat(), proto.getBackup()),
+        new FormatAgreement.Offer(
+            proto.getFormat(),
+            Enums.getIfPresent(FormatAgreement.Backup.class, proto.getBackup().name())
+                .or(FormatAgreement.Backup.NONE)),
         new PeerCheckStorage.LogFingerprint(
             proto.getDurableRecords(), proto.getAppliedIndex(), proto.getDigest()));
   }

@@ -40,8 +40,10 @@ public enum QueryLane {
   public static QueryLane of(Message request) {
     if (request instanceof HistoryRequest history) {
       return history.getWords().isEmpty() ? ofPage(history.getLimit()) : TEXT_SEARCH;
-
     } else if (request instanceof LookupRequest lookup) {
+      if (lookup.getThreadCursor().getIndex() != 0) {
+        return BULK; // One request of an app reads thousands of replies, page after page.
+      }
       return lookup.getWithCommands()
           ? ofPage(Ints.max(lookup.getLimit(), lookup.getThreadEnd(), lookup.getSheet().getLimit()))
           : ORDINARY;
