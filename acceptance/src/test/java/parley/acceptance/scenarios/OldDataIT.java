@@ -27,7 +27,6 @@ import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.RealHosts;
 import parley.common.config.ProcessKind;
 import parley.testing.Release;
-import parley.timelineservice.store.ReleasedDataTest;
 
 /**
  * Starts hosts on the frozen data of releases from which no rolling upgrade leads here. They serve
@@ -120,7 +119,7 @@ class OldDataIT implements Operated {
     hosts.startSingleHost();
     parley("community", "--readers", "members", "--yes").orThrow();
     hosts.stop(1).orThrow();
-    ReleasedDataTest.unpack(Release.of(WITHOUT_SETTINGS), folder);
+    Release.of(WITHOUT_SETTINGS).unpack(folder);
     onHost("restore", folder.resolve("backup").toString(), "--yes");
 
     hosts.start(1).orThrow();
@@ -146,7 +145,7 @@ class OldDataIT implements Operated {
   }
 
   private void installData(String release) throws IOException {
-    ReleasedDataTest.unpack(Release.of(release), folder);
+    Release.of(release).unpack(folder);
     for (int host : List.of(1, 2)) {
       String name = "host" + host;
       Files.move(folder.resolve(name), Files.createDirectories(hosts.data(host)).resolve(name));

@@ -4,10 +4,13 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A row in the table of releases in design/operators/releases.md, with the files that were frozen
@@ -52,6 +55,23 @@ public record Release(String number, String commit, int format) {
   /** Copies a frozen file into a folder, and returns the copy. */
   public Path copy(String name, Path folder) throws IOException {
     return Files.write(folder.resolve(name), bytes(name));
+  }
+
+  /** Unpacks what the release has written. */
+  public void unpack(Path folder) throws IOException {
+    unpack(copy("data.zip", folder), folder);
+  }
+
+  /** Unpacks a ZIP archive. */
+  public static void unpack(Path archive, Path folder) throws IOException {
+    try (FileSystem files = FileSystems.newFileSystem(archive);
+        Stream<Path> paths = Files.walk(files.getPath("/"))) {
+      for (Path path : paths.filter(Files::isRegularFile).toList()) {
+        Path copy = folder.resolve(path.toString().substring(1));
+        Files.createDirectories(copy.getParent());
+        Files.copy(path, copy);
+      }
+    }
   }
 
   private byte[] bytes(String name) throws IOException {

@@ -32,7 +32,6 @@ import parley.testing.Sampled;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.Write;
-import parley.timelineservice.store.ReleasedDataTest;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.StoreDescription;
 import parley.timelineservice.store.files.StorageFailure;
@@ -106,7 +105,7 @@ class StorageRepairTest {
 
   @BeforeEach
   void openTheNewestReleasedData() throws IOException {
-    ReleasedDataTest.unpack(Release.all().get(Release.all().size() - 1), folder);
+    Release.all().get(Release.all().size() - 1).unpack(folder);
     host = HostFolder.of(folder, 1);
     whole = contentsAfterStart();
     assertThat(notes().repairs()).isZero();
@@ -148,7 +147,7 @@ class StorageRepairTest {
 
   @Test
   void lostRemovalIsRebuiltInDataThatIsNotPackedYet(@TempDir Path older) throws Exception {
-    ReleasedDataTest.unpack(Release.of("1.2"), older);
+    Release.of("1.2").unpack(older);
     host = HostFolder.of(older, 1);
     whole = contentsAfterStart();
     rowChangedWhileRunningHaltsTheHostAndIsRebuilt("DELETE FROM removed_texts");

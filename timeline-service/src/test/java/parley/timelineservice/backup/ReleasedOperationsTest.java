@@ -31,7 +31,7 @@ class ReleasedOperationsTest {
   @MethodSource(Release.ALL)
   @Sampled
   void backupIsRestoredWhole(Release release) throws Exception {
-    ReleasedDataTest.unpack(release, folder);
+    release.unpack(folder);
     Files.writeString(folder.resolve("zoo.cfg"), "server.1=127.30.0.1:2888:3888\n");
     Path data = folder.resolve("restored");
     CommandRun run =
@@ -60,7 +60,7 @@ class ReleasedOperationsTest {
   @MethodSource(Release.ALL)
   @Tag("exhaustive")
   void backupIsRestoredWithoutAnybodysAccess(Release release) throws Exception {
-    ReleasedDataTest.unpack(release, folder);
+    release.unpack(folder);
     Path machine = folder.resolve("machine");
     CommandRun run =
         BackedUpHost.restore(

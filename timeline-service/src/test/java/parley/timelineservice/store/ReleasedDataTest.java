@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,23 +36,6 @@ import parley.timelineservice.state.community.Community;
 public class ReleasedDataTest {
 
   @TempDir Path folder;
-
-  /** Unpacks what the release has written. */
-  public static void unpack(Release release, Path folder) throws IOException {
-    unpack(release.copy("data.zip", folder), folder);
-  }
-
-  public static void unpack(Path archive, Path folder) throws IOException {
-
-    try (FileSystem files = FileSystems.newFileSystem(archive);
-        Stream<Path> paths = Files.walk(files.getPath("/"))) {
-      for (Path path : paths.filter(Files::isRegularFile).toList()) {
-        Path copy = folder.resolve(path.toString().substring(1));
-        Files.createDirectories(copy.getParent());
-        Files.copy(path, copy);
-      }
-    }
-  }
 
   /** Returns what the release showed in SQL, but for one cell on which releases disagree. */
   public static List<String> expectedSql(Release release) throws IOException {
@@ -150,7 +130,7 @@ public class ReleasedDataTest {
   @ParameterizedTest
   @MethodSource(Release.ALL)
   void theLogReplaysWithTheSameOutcomesAndHashes(Release release) throws Exception {
-    unpack(release, folder);
+    release.unpack(folder);
     List<String> then = release.lines("outcomes.txt");
     List<String> now = replayBackup();
     assertThat(now).hasSameSizeAs(then);
@@ -182,7 +162,7 @@ public class ReleasedDataTest {
   void everythingIsThere(
       Release release, int host, boolean lostData, long backup, boolean voter, int underWay)
       throws Exception {
-    unpack(release, folder);
+    release.unpack(folder);
     try (ReplicaStorage storage = open(host)) {
       DurableState state = storage.durableState();
       assertThat(state.incarnation()).isEqualTo(11L * host);
@@ -204,7 +184,7 @@ public class ReleasedDataTest {
   @MethodSource(Release.ALL)
   @Sampled
   void theTimelineGoesOnWhereItWas(Release release) throws IOException {
-    unpack(release, folder);
+    release.unpack(folder);
     List<Entry> entries = new ArrayList<>();
     long number;
     try (TestReplica replica = new TestReplica(timeline(2), 25)) {
@@ -239,7 +219,7 @@ public class ReleasedDataTest {
   @MethodSource(Release.ALL)
   @Sampled
   void oldPostsAreLikedInTheNewFormat(Release release) throws IOException {
-    unpack(release, folder);
+    release.unpack(folder);
     Command like = new Command.React("cy", "ann", 27, Command.React.Kind.LIKE, 0, 5, 1);
     long hash;
     try (TestReplica replica = new TestReplica(timeline(2), 25)) {

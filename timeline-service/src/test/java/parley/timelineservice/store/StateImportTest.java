@@ -269,7 +269,7 @@ class StateImportTest {
   }
 
   private Path releasedData() throws IOException {
-    ReleasedDataTest.unpack(Release.all().get(Release.all().size() - 1), source);
+    Release.all().get(Release.all().size() - 1).unpack(source);
     return HostFolder.of(source, 1).timeline();
   }
 

@@ -25,10 +25,10 @@ import parley.common.host.PictureFolder;
 import parley.common.host.RestoreReceipt;
 import parley.log.Command;
 import parley.log.RecordKind;
+import parley.testing.Release;
 import parley.timelineservice.backup.file.BackupFile;
 import parley.timelineservice.backup.file.FullBackup;
 import parley.timelineservice.state.Script;
-import parley.timelineservice.store.ReleasedDataTest;
 import parley.timelineservice.testing.CommandRun;
 
 /** From a host's changes to {@code parley restore FOLDER}. */
@@ -108,7 +108,7 @@ class IncrementsTest {
   @Test
   void frozenIncrementsRestore() throws Exception {
     Path frozen = root.resolve("frozen");
-    ReleasedDataTest.unpack(Path.of(getClass().getResource("format-3.zip").toURI()), frozen);
+    Release.unpack(Path.of(getClass().getResource("format-3.zip").toURI()), frozen);
 
     assertThat(BackedUpHost.restore(root.resolve("new"), frozen).out())
         .contains("2 increments", "1 post,", "1 new picture")
