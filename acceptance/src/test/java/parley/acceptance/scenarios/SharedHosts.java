@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +29,10 @@ import parley.frontend.fake.FakePushService;
 abstract class SharedHosts implements Scenario {
   /** Each count reads files of every process on the machine, which slows the scenario. */
   private static final Duration COUNT_EVERY = Duration.ofMillis(300);
+
+  /** Also matches the two lines above a trace, which name the logger and the exception. */
+  private static final Pattern STACK_TRACE =
+      Pattern.compile("(?m)(^.*\\n){0,2}(^\\tat .*\\n){1,8}");
 
   static LocalCluster hosts;
   private static FakePushService pushService;
@@ -70,9 +76,10 @@ abstract class SharedHosts implements Scenario {
   void noLogHasAStackTrace() throws IOException {
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
       for (ProcessKind processKind : ProcessKind.values()) {
-        assertThat(Files.readAllLines(hosts.log(processKind, host)))
-            .as("log of the %s of host %d", processKind.label(), host)
-            .noneMatch(line -> line.startsWith("\tat "));
+        assertThat(STACK_TRACE.matcher(Files.readString(hosts.log(processKind, host))).results())
+            .as("stack traces in the log of the %s of host %d", processKind.label(), host)
+            .map(MatchResult::group)
+            .isEmpty();
       }
     }
   }

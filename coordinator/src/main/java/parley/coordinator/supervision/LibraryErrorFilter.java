@@ -51,7 +51,13 @@ final class LibraryErrorFilter extends Filter<ILoggingEvent> {
           case LATCH -> event.getMessage().contains(NEW_PLACE);
           default -> false;
         };
-    return attempt ? FilterReply.DENY : FilterReply.NEUTRAL;
+    return attempt || isStopped(event) ? FilterReply.DENY : FilterReply.NEUTRAL;
+  }
+
+  // Only the stop of a peer or a client interrupts a library's thread, wherever it is waiting.
+  private static boolean isStopped(ILoggingEvent event) {
+    return event.getLoggerName().startsWith("org.apache.")
+        && cause(event) instanceof InterruptedException;
   }
 
   // A peer was stopped in the moment in which it began to lead, and to accept followers.

@@ -10,6 +10,7 @@ import java.net.SocketException;
 import org.apache.curator.framework.api.CuratorClosedException;
 import org.apache.curator.framework.imps.CuratorFrameworkImpl;
 import org.apache.zookeeper.server.ZooKeeperCriticalThread;
+import org.apache.zookeeper.server.quorum.Learner;
 import org.junit.jupiter.api.Test;
 
 /** A stop or a lost connection leaves no stack trace in the log, and other errors stay. */
@@ -40,6 +41,14 @@ class LibraryErrorFilterTest {
         .isEqualTo(FilterReply.DENY);
     assertThat(decide(logger, "ObserverRequestProcessor:4", new SocketException("Broken pipe")))
         .isEqualTo(FilterReply.DENY);
+  }
+
+  @Test
+  void hidesTheInterruptionOfALibraryButNotOfParley() {
+    assertThat(decide(Learner.class, "QuorumPeer", new InterruptedException()))
+        .isEqualTo(FilterReply.DENY);
+    assertThat(decide(HostProcess.class, "main", new InterruptedException()))
+        .isEqualTo(FilterReply.NEUTRAL);
   }
 
   @Test
