@@ -98,9 +98,10 @@ class Tab {
     const whileOpen = schedule => (work, ms) => schedule(() => this.isOpen && work(), ms);
     const setTimeout = whileOpen(clock.setTimeout);
     const observed = this.#observed;
+    const page = parseHTML('<html><body><p id="said"></p></body></html>');
     this.window = vm.createContext({
       ...{ AbortController, Event, EventTarget, TextDecoderStream, TextEncoder, URL, URLSearchParams },
-      document: parseHTML('<html><body><p id="said"></p></body></html>').document,
+      document: page.document,
       location: new URL(HOSTS[0]),
       navigator: { onLine: true, language: 'en' },
       localStorage: browser.storageFor(this),
@@ -124,6 +125,8 @@ class Tab {
         browser.requests.push(new Request(address, options));
         return browser.requests.at(-1).response;
       },
+      queueMicrotask,
+      MutationObserver: page.MutationObserver,
       reportError: error => browser.onError(error),
       innerHeight: 800,
       scrollY: 0,
@@ -140,9 +143,16 @@ class Tab {
     vm.runInContext(PRELUDE, this.window);
   }
 
-  /** Returns the exports of a module. @param {string} name its path in the page's folder */
-  async load(name) {
-    return (await this.#evaluate(new URL(name, PAGE))).namespace;
+  /** Returns the exports of one or more modules. @param {string[]} names their paths in the page's folder */
+  async load(...names) {
+    const all = [];
+    for (const name of names) {
+      all.push((await this.#evaluate(new URL(name, PAGE))).namespace);
+    }
+    const getters = all.flatMap(exports =>
+      Object.keys(exports).map(name => [name, { enumerable: true, get: () => exports[name] }]),
+    );
+    return Object.defineProperties({}, Object.fromEntries(getters));
   }
 
   /** @param {URL} url */

@@ -10,8 +10,8 @@ const BELOW_SCREEN = 900;
 async function open(count, place = undefined) {
   const browser = new Browser();
   const tab = browser.open();
-  const { Feed } = await tab.load('feed.js');
-  const { h } = await tab.load('dom.js');
+  const { Feed } = await tab.load('widgets/feed.js');
+  const { h } = await tab.load('widgets/dom.js');
   const posts = [];
   const inFlight = [];
 
@@ -35,7 +35,9 @@ async function open(count, place = undefined) {
   }
 
   publish(count);
-  const feed = new Feed({ label: 'Posts', load, render: post => h('article', { 'data-place': post.index }) });
+  const gone = new Set();
+  const isGone = post => gone.has(post.index);
+  const feed = new Feed({ label: 'Posts', load, isGone, render: post => h('article', { 'data-place': post.index }) });
   tab.window.document.body.append(feed.element);
   // The DOM library does not know this selector. Nothing has the focus here.
   const list = feed.element.querySelector('.list');
@@ -55,7 +57,7 @@ async function open(count, place = undefined) {
     }
     assert.deepEqual(shown(), posts.map(post => post.index).reverse());
   }
-  return { browser, tab, feed, posts, publish, deliver, shown, waiting, assertComplete };
+  return { browser, tab, feed, gone, posts, publish, deliver, shown, waiting, assertComplete };
 }
 
 test('scrolling down loads every post once', async () => {
@@ -98,10 +100,11 @@ test('posts wait while the reader is further down, and a repeated one counts onc
 });
 
 test('a post that is removed while it waits never appears', async () => {
-  const { feed, publish, deliver, shown } = await open(1);
+  const { feed, gone, publish, deliver, shown } = await open(1);
   await deliver();
   feed.arrive(publish(4));
-  feed.remove('bob', 3);
+  gone.add(3);
+  feed.prune();
   feed.reveal();
   assert.deepEqual(shown(), [5, 4, 2, 1]);
 });

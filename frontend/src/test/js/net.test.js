@@ -7,7 +7,7 @@ const FIRST_PAUSE_MS = 100;
 async function open() {
   const browser = new Browser();
   const tab = browser.open();
-  return { browser, tab, net: await tab.load('net.js') };
+  return { browser, tab, net: await tab.load('transport/call.js', 'transport/hosts.js', 'transport/stream.js') };
 }
 
 async function watch() {
@@ -234,7 +234,7 @@ test('after two timeouts a stream waits longer to open, until it has had an even
 
 test('a deletion is not retried after its dialog has closed', async () => {
   const { browser, tab } = await open();
-  const { sendDeletion } = await tab.load('retention/pending.js');
+  const { sendDeletion } = await tab.load('features/retention/pending.js');
   let isOpen = true;
   const deletion = sendDeletion({ name: 'bob' }, { now: true }, () => isOpen);
   const ended = assert.rejects(deletion, /no longer wanted/);
@@ -250,7 +250,7 @@ async function openWith(dataset, hosts = HOSTS) {
   browser.stored['parley.hosts'] = JSON.stringify(hosts);
   const tab = browser.open();
   Object.assign(tab.window.document.documentElement.dataset, dataset);
-  return { browser, net: await tab.load('net.js') };
+  return { browser, net: await tab.load('transport/call.js', 'transport/hosts.js', 'transport/stream.js') };
 }
 
 test('an exposed page sends no stored token, password or code', async () => {

@@ -6,9 +6,9 @@ const TALK = { people: ['bob'], talk: '5', after: 5 };
 
 async function open(browser = new Browser()) {
   const tab = browser.open();
-  const outbox = await tab.load('outbox.js');
+  const outbox = await tab.load('drafts/outbox.js');
   await browser.advance(0);
-  return { browser, tab, outbox, session: await tab.load('session.js') };
+  return { browser, tab, outbox, session: await tab.load('transport/session.js', 'base/events.js') };
 }
 
 /** Returns the post that the cluster makes of a request. @param {{body: object}} request */

@@ -10,38 +10,44 @@ async function open() {
   const browser = new Browser();
   const tab = browser.open();
   tab.window.document.documentElement.dataset.pictureTypes = 'image/png';
-  const { tell } = await tab.load('session.js');
-  const { threadView } = await tab.load('thread.js');
+  const { threadView } = await tab.load('features/thread/view.js');
   const view = threadView({ name: 'ann', index: '1' });
   await settle();
+  const deleted = [];
   const answer = async replies => {
     const page = { post: reply(1, 0), replies, nextPageToken: 'more' };
     while (browser.requests.length) {
       const request = browser.requests.shift();
-      await request.answer(request.url.pathname.endsWith('/thread') ? page : {});
+      const kept = request.url.searchParams.getAll('indexes').filter(index => !deleted.includes(index));
+      await request.answer(
+        request.url.pathname.endsWith('/thread') ? page : { posts: kept.map(index => reply(index)) },
+      );
       await browser.advance(100);
     }
   };
-  return { browser, tab, tell, view, answer };
+  return { browser, tab, view, answer, deleted };
 }
 
 /** @param {Element} element */
 const shown = element => [...element.querySelectorAll('.replies [data-post]')].map(post => Number(post.dataset.post));
 
-test('deleted replies leave a thread with further pages, and replies beyond the polled page stay', async () => {
-  const { browser, tab, tell, view, answer } = await open();
+test('a reply that a thread no longer brings leaves it only if it is deleted', async () => {
+  const { browser, tab, view, answer, deleted } = await open();
   await answer([reply(2), reply(50, 2), reply(3)]);
   const { element } = await view;
   tab.window.document.body.append(element);
-  tell('posted', reply(99));
+  const { tell, learnNew } = await tab.load('base/events.js', 'store/posts.js');
+  tell('posted', learnNew(reply(99)));
   element.querySelector('[data-action=more]').click();
   await answer([reply(4), reply(5)]);
 
-  await browser.advance(11_000);
-  await answer([reply(2), reply(3), reply(4), reply(6)]);
+  deleted.push('50', '5');
+  for (let second = 0; second < 30; second++) {
+    await browser.advance(900);
+    await answer([reply(2), reply(3)]);
+  }
+  await browser.advance(3_000);
+  await answer([reply(2), reply(3)]);
   assert.deepEqual(shown(element), [2, 3, 99, 4]);
-
-  await browser.advance(11_000);
-  await answer([reply(2), reply(100, 2)]);
-  assert.deepEqual(shown(element), [2, 3, 99, 4]);
+  assert.equal(element.querySelectorAll('.missing').length, 2);
 });

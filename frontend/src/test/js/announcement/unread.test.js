@@ -8,7 +8,7 @@ const FIRST = { posts: [POST], versions: ['7'] };
 /** Opens a tab whose host lists these announcements. */
 async function open(first) {
   const browser = new Browser();
-  const page = { browser, ...(await browser.open().load('announcement/unread.js')) };
+  const page = { browser, ...(await browser.open().load('features/announcement/unread.js')) };
   page.learn = async list => {
     page.refreshAnnouncements();
     for (await settle(); browser.requests.length; ) {
@@ -44,5 +44,8 @@ test('an announcement stays unread if the host refuses the receipt', async () =>
 test('own announcements and those read on another device are not unread', async () => {
   const posts = [{ index: '9', author: 'ann' }, { ...POST, index: '8' }, POST];
   const { unreadAnnouncements } = await open({ posts, dismissed: ['8'] });
-  assert.deepEqual(unreadAnnouncements(), [POST]);
+  assert.deepEqual(
+    Array.from(unreadAnnouncements(), entry => entry.index),
+    [POST.index],
+  );
 });

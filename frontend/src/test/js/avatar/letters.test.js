@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Browser } from '../browser.js';
 
-const { groupLetters, initialsOf } = await new Browser().open().load('avatar/letters.js');
+const { groupLetters, initialsOf } = await new Browser().open().load('base/letters.js');
 
 test('a person has the initials of the first and the last word', () => {
   for (const [displayName, initials] of [

@@ -24,7 +24,7 @@ for (const [notice, hosts, expected] of [
   ['overdueNotice', [COPIED, LATE], /Copying the backups is overdue/],
 ]) {
   test(`${notice} matches ${expected}`, async () => {
-    const notices = await new Browser().open().load('backup/notices.js');
+    const notices = await new Browser().open().load('features/cluster/backups.js');
     assert.match(notices[notice](hosts).textContent ?? '', expected);
   });
 }

@@ -10,7 +10,7 @@ for (const [restore, expected] of [
   [{ signedOut: true }, /has been signed out\.$/],
 ]) {
   test(`the notice of a restore matches ${expected}`, async () => {
-    const { restoreNotice } = await new Browser().open().load('backup/restore.js');
+    const { restoreNotice } = await new Browser().open().load('features/cluster/restore.js');
     assert.match(restoreNotice(restore).textContent ?? '', expected);
   });
 }
@@ -25,7 +25,7 @@ test('signing everybody out waits for a confirmation', async () => {
   tab.window.FormData = class {
     *[Symbol.iterator]() {}
   };
-  const notice = (await tab.load('backup/notices.js')).loadNotices();
+  const notice = (await tab.load('features/cluster/backups.js')).loadNotices();
   await settle();
   await browser.take().answer({ restore: {} });
 

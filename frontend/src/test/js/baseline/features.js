@@ -5,7 +5,7 @@ import ts from 'typescript';
 
 const data = createRequire(import.meta.url)('@mdn/browser-compat-data');
 
-/** `startup/support.js` shows a notice in older browsers. */
+/** `shell/support.js` shows a notice in older browsers. */
 const BASELINE = { safari: 16.4, safari_ios: 16.4, chrome: 120, firefox: 125 };
 
 const INTERFACES = { ...data.javascript.builtins.Intl, ...data.api, ...data.javascript.builtins };

@@ -11,8 +11,8 @@ async function open() {
   const { document } = tab.window;
   const create = document.createElement.bind(document);
   document.createElement = tag => (tag === 'video' ? asMedia(create(tag), document) : create(tag));
-  await tab.load('clip/player.js');
-  const { pictureGrid } = await tab.load('pictures.js');
+  await tab.load('widgets/player.js');
+  const { pictureGrid } = await tab.load('widgets/pictures.js');
   const draw = name => pictureGrid({ pictures: [{ name, width: 16, height: 9, clip: { durationMs: 65_000 } }] });
   async function play(name) {
     const box = document.body.appendChild(draw(name));

@@ -19,9 +19,9 @@ async function open(clipLimits, metadata = {}) {
     static createObjectURL = () => 'blob:file';
     static revokeObjectURL() {}
   };
-  Object.assign((await tab.load('community.js')).community, { clipLimits });
-  await tab.load('clip/upload.js');
-  const { Attachments } = await tab.load('attachments.js');
+  Object.assign((await tab.load('store/community.js')).community, { clipLimits });
+  await tab.load('drafts/clip-upload.js');
+  const { Attachments } = await tab.load('drafts/attachments.js');
   return { browser, attachments: new Attachments() };
 }
 

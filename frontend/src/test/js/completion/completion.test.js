@@ -10,7 +10,12 @@ async function open() {
   const browser = new Browser();
   const tab = browser.open();
   const page = { browser, body: tab.window.document.body };
-  for (const name of ['people', 'community', 'completion/begun', 'completion/matches', 'completion/resolve']) {
+  for (const name of [
+    'store/people',
+    'widgets/person',
+    'store/community',
+    ...['begun', 'matches', 'resolve'].map(name => `features/completion/${name}`),
+  ]) {
     Object.assign(page, await tab.load(`${name}.js`));
   }
   return page;
@@ -128,6 +133,7 @@ test('names and initials follow a new display name, which earns no badge', async
     ['B', 'ben'],
   );
   meet([BEN]);
+  await settle();
   assert.deepEqual(
     shown.map(each => each.textContent),
     ['FW', `${BEN.displayName} @ben`],

@@ -21,7 +21,10 @@ async function open(browser, place, original) {
   Object.assign(document.documentElement.dataset, { pictureTypes: 'image/png', textBytesMax: '4096' });
   tab.window.matchMedia = () => ({});
   const member = memberIn(tab);
-  const form = place({ ...(await tab.load('composer.js')), ...(await tab.load('message-form.js')) });
+  const form = place({
+    ...(await tab.load('features/compose/composer.js')),
+    ...(await tab.load('features/message/form.js')),
+  });
   document.body.append(form);
   return {
     ...member,
@@ -165,7 +168,7 @@ test('a draft for a group keeps its audience beside a public one, and leaves wit
   assert.deepEqual([first.text(), audienceIn(first)], ['', 'choir']);
 
   await first.write(LONG);
-  (await second.tab.load('session.js')).setSession();
+  (await second.tab.load('transport/session.js')).setSession();
   await browser.advance(1);
   assert.deepEqual(keysWithText(), []);
   assert.deepEqual(Object.keys(first.tab.window.sessionStorage), []);

@@ -30,12 +30,12 @@ async function open(browser = new Browser()) {
       }
     },
   });
-  (await tab.load('community.js')).community.clipLimits = { sizeBytes: '9999' };
-  await tab.load('clip/upload.js');
-  await tab.load('compose/tray.js');
+  (await tab.load('store/community.js')).community.clipLimits = { sizeBytes: '9999' };
+  await tab.load('drafts/clip-upload.js');
+  await tab.load('features/compose/tray.js');
   const page = {
-    ...(await tab.load('composer.js')),
-    ...(await tab.load('session.js')),
+    ...(await tab.load('features/compose/composer.js')),
+    ...(await tab.load('transport/session.js')),
     browser,
     tab,
     document,
@@ -135,7 +135,9 @@ for (const [options, address] of [
 ]) {
   async function converting() {
     const page = await open();
-    const form = options.talk ? (await page.tab.load('message-form.js')).messageForm(options) : page.composer(options);
+    const form = options.talk
+      ? (await page.tab.load('features/message/form.js')).messageForm(options)
+      : page.composer(options);
     const upload = await page.fill(form);
     await page.submit(form);
     await upload.end(clip('WAITING'));
@@ -244,13 +246,13 @@ for (const [attached, uploaded, field] of [
 test('a post that a suspension holds back is not sent when its clip is ready', async () => {
   const { tab, upload, finishConversion } = await post();
   await upload.end(clip('WAITING'));
-  (await tab.load('outbox.js')).holdBack('ann', 'Suspended');
+  (await tab.load('drafts/outbox.js')).holdBack('ann', 'Suspended');
   assert.deepEqual(lines(await finishConversion()), []);
 });
 
 test('signing out warns of an upload', async () => {
   const { tab, document } = await post();
-  (await tab.load('entrance/sign-out.js')).signOut();
+  (await tab.load('features/entrance/sign-out.js')).signOut();
   assert.match(document.querySelector('dialog').textContent, /still uploading/);
 });
 
@@ -275,9 +277,13 @@ test('the clock says that the files must be ready', async () => {
 /** Chooses Save while a clip converts. */
 async function saveEdit() {
   const page = await open();
-  const { h } = await page.tab.load('dom.js');
+  const { h } = await page.tab.load('widgets/dom.js');
   const article = page.document.body.appendChild(h('article', {}, h('div', { class: 'content' })));
-  const form = (await page.tab.load('editor.js')).edit(article, { author: 'ann', index: '3' }, h('button'));
+  const form = (await page.tab.load('features/compose/editor.js')).edit(
+    article,
+    { author: 'ann', index: '3' },
+    h('button'),
+  );
   await (await page.fill(form)).end(clip('WAITING'));
   await page.submit(form);
   return { ...page, article };

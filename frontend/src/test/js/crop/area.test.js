@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Browser } from '../browser.js';
 
-const { CropArea, ZOOM_MAX } = await new Browser().open().load('crop/area.js');
+const { CropArea, ZOOM_MAX } = await new Browser().open().load('features/profile/crop-area.js');
 
 const box = ({ x, y, width, height }) => [x, y, width, height];
 

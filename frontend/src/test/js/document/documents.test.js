@@ -13,7 +13,7 @@ async function open(module) {
 }
 
 test('a slow download continues, and a stalled one restarts at the next host', async () => {
-  const { browser, fetchDocument } = await open('document/download.js');
+  const { browser, fetchDocument } = await open('widgets/download.js');
   const progress = {};
   fetchDocument('7', 1, progress);
   const slow = browser.take();
@@ -28,7 +28,7 @@ test('a slow download continues, and a stalled one restarts at the next host', a
 });
 
 test('a download keeps a name in any script, and never takes the type of the response', async () => {
-  const { tab, fetchDocument } = await open('document/download.js');
+  const { tab, fetchDocument } = await open('widgets/download.js');
   const name = '手紙 "für" אמא;.pdf';
   const headers = {
     'Content-Type': 'text/html',
@@ -40,7 +40,7 @@ test('a download keeps a name in any script, and never takes the type of the res
 });
 
 test('a report numbers its documents across its copies', async () => {
-  const { browser, markCopies, documentList } = await open('document/list.js');
+  const { browser, markCopies, documentList } = await open('widgets/documents.js');
   const posts = [{ index: '4', documents: [LETTER, LETTER] }, { index: '5' }, { index: '6', documents: [LETTER] }];
   markCopies({ index: '9', posts });
   documentList(posts[2]).querySelector('button').click();
@@ -48,7 +48,7 @@ test('a report numbers its documents across its copies', async () => {
 });
 
 test('files that hosts would refuse are not uploaded, and a fifth is not added', async () => {
-  const { browser, DocumentUploads } = await open('document/uploads.js');
+  const { browser, DocumentUploads } = await open('drafts/document-uploads.js');
   const uploads = new DocumentUploads(() => {});
   uploads.add([{ name: 'SCAN.PDF', size: (8 << 20) + 1 }, ...Array(4).fill({ name: 'page.html', size: 1 })]);
   assert.match(uploads.element.textContent, /The limit is 8 MB.*ends in \.pdf, /);
@@ -57,7 +57,7 @@ test('files that hosts would refuse are not uploaded, and a fifth is not added',
 });
 
 test('an unsupported document gets the advice to export a PDF', async () => {
-  const { DocumentUploads, isDocument } = await open('document/uploads.js');
+  const { DocumentUploads, isDocument } = await open('drafts/document-uploads.js');
   for (const name of ['a.pages', 'a.doc', 'a.xls', 'a.ppsx']) {
     const uploads = new DocumentUploads(() => {});
     uploads.add([{ name, size: 1 }].filter(isDocument));
@@ -66,7 +66,7 @@ test('an unsupported document gets the advice to export a PDF', async () => {
 });
 
 test('a calendar with an untrimmed name is uploaded, and the limit of a proxy is explained', async () => {
-  const { browser, tab, DocumentUploads } = await open('document/uploads.js');
+  const { browser, tab, DocumentUploads } = await open('drafts/document-uploads.js');
   tab.window.XMLHttpRequest = class {
     upload = {};
     status = 413;
@@ -84,7 +84,7 @@ test('a calendar with an untrimmed name is uploaded, and the limit of a proxy is
 });
 
 test('an old draft reports its expired document instead of dropping it', async () => {
-  const { browser, DocumentUploads } = await open('document/uploads.js');
+  const { browser, DocumentUploads } = await open('drafts/document-uploads.js');
   const uploads = new DocumentUploads(() => {});
   uploads.documents = [{ ...LETTER, time: browser.clock.now - 86_400_000 }];
   assert.match(uploads.element.textContent, /letter.pdf 2 kB.*has expired/);
@@ -94,8 +94,8 @@ test('an old draft reports its expired document instead of dropping it', async (
 test('a message with another document does not confirm an unsent one', async () => {
   const browser = new Browser();
   const tab = browser.open();
-  const outbox = await tab.load('outbox.js');
-  const { tell } = await tab.load('session.js');
+  const outbox = await tab.load('drafts/outbox.js');
+  const { tell } = await tab.load('base/events.js');
   outbox.sendMessage({ people: ['bob'], talk: '5', after: 5 }, { text: '', documents: [LETTER] });
   assert.deepEqual(browser.take().body.documents, [{ id: '3', name: 'letter.pdf' }]);
   const message = { kind: 'TEXT', author: 'ann', talk: '5', index: '6', text: '' };

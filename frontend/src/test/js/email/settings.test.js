@@ -8,7 +8,7 @@ const ADDRESS = 'home@example.org';
 async function open() {
   const browser = new Browser();
   const tab = browser.open();
-  (await tab.load('community.js')).communityKnown();
+  (await tab.load('store/community.js')).communityKnown();
   await browser.take().answer({ sendsEmail: true, standing: 'MEMBER' });
   return { browser, tab };
 }
@@ -19,7 +19,7 @@ const buttons = element => [...element.querySelectorAll('.buttons.start button')
 /** @param {object} email */
 async function openSettings(email) {
   const { browser, tab } = await open();
-  const loading = (await tab.load('email/settings.js')).emailSettings({});
+  const loading = (await tab.load('features/settings/email.js')).emailSettings({});
   await browser.take().answer(email);
   return { browser, section: await loading };
 }
@@ -53,7 +53,7 @@ for (const [hash, answer, title, offersLink] of [
   test(`the page "${title}" of /invite/CODE${hash} offers a new link: ${offersLink}`, async () => {
     const { browser, tab } = await open();
     tab.window.location.hash = hash;
-    const loading = (await tab.load('entrance/invitation.js')).inviteView({ code: 'c0de' });
+    const loading = (await tab.load('features/entrance/invitation.js')).inviteView({ code: 'c0de' });
     await browser.take().answer(answer);
     const view = await loading;
 

@@ -4,16 +4,16 @@ import { test } from 'node:test';
 import { Browser } from '../browser.js';
 
 const PAGE = new URL('../../../main/resources/parley/frontend/web/', import.meta.url);
-const dataOf = file => JSON.parse(readFileSync(new URL(`emoji/data/${file}`, PAGE), 'utf8'));
+const dataOf = file => JSON.parse(readFileSync(new URL(`features/emoji/data/${file}`, PAGE), 'utf8'));
 
 async function open(language = 'en') {
-  const module = await new Browser().open().load('emoji/search.js');
+  const module = await new Browser().open().load('features/emoji/search.js');
   const index = new module.EmojiIndex(dataOf(`${language}.json`).categories);
   return { ...module, index, best: typed => index.search(typed)[0] };
 }
 
 test('only a colon that begins a word starts an emoji', async () => {
-  const { begunInText } = await new Browser().open().load('completion/begun.js');
+  const { begunInText } = await new Browser().open().load('features/completion/begun.js');
   const typed = texts => texts.map(text => (begunInText(text)?.isEmoji ? begunInText(text).typed : '-')).join(' ');
   assert.equal(typed([':smi', 'yes :+1', '(:tada:', '❤️:läch', '👍🏽:ok', 'a\n:قلب']), 'smi +1 tada läch ok قلب');
   const others = ['12:30', 'at :30', 'http://a.test/wiki/Help:Me', 'mailto:ann', 'note:this', ':D', ':-p', ':smi '];
@@ -68,7 +68,7 @@ test('each catalogue has data with the same emoji', () => {
 
 test('the data loads once, and again after a failure', async () => {
   const browser = new Browser();
-  const { loadEmoji } = await browser.open().load('emoji/search.js');
+  const { loadEmoji } = await browser.open().load('features/emoji/search.js');
   const refused = assert.rejects(loadEmoji(), /Can’t reach Parley/);
   await browser.take().answer({}, 404);
   await refused;

@@ -1,6 +1,6 @@
 /**
  * Writes the page's emoji data for each catalogue's language, and the data's licences. Run it in `frontend/`:
- * `node src/test/js/emoji/generate.js`. `emoji/search.js` describes the format.
+ * `node src/test/js/emoji/generate.js`. `features/emoji/search.js` describes the format.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -48,12 +48,12 @@ for (const file of readdirSync(`${PAGE}i18n`).filter(name => name.endsWith('.jso
     return [qualified(entry.emoji), name, codes.join(' '), others.join(' '), ...(hasTones(entry) ? [1] : [])];
   };
   const categories = GROUPS.map(group => drawable.filter(entry => entry.group === group).map(row));
-  writeFileSync(`${PAGE}emoji/data/${file}`, `${JSON.stringify({ credit: CREDIT, categories })}\n`);
+  writeFileSync(`${PAGE}features/emoji/data/${file}`, `${JSON.stringify({ credit: CREDIT, categories })}\n`);
 }
 
 // The first part of CLDR's file is about its specification.
 const unicode = read('cldr-annotations-full/LICENSE').replace(/Unicode Technical Standard.*released under /s, '');
 writeFileSync(
   'src/main/resources/META-INF/LICENSE-emoji.txt',
-  [`parley/frontend/web/emoji/data\n${CREDIT}\n`, read('emojibase-data/LICENSE'), unicode].join('\n'),
+  [`parley/frontend/web/features/emoji/data\n${CREDIT}\n`, read('emojibase-data/LICENSE'), unicode].join('\n'),
 );

@@ -11,8 +11,8 @@ async function request(credentials) {
   const tab = browser.open();
   tab.window.navigator.userAgent = 'Firefox';
   const events = [];
-  (await tab.load('session.js')).hear({ unproven: event => events.push(event.type) });
-  const { requestToken } = await tab.load('entrance/credentials.js');
+  (await tab.load('base/events.js')).hear({ unproven: event => events.push(event.type) });
+  const { requestToken } = await tab.load('features/entrance/credentials.js');
   const message = requestToken(credentials).catch(error => error.message);
   await settle();
   return { browser, events, message };
@@ -58,7 +58,7 @@ test('a device is stored in English, and shown in the reader’s language, also 
   tab.window.navigator.userAgent = 'Linux; Android Chrome Safari';
   tab.window.document.documentElement.lang = 'de';
   tab.window.parleyCatalogue = { '{browser} on {system}': '{browser} auf {system}' };
-  const { device, deviceName } = await tab.load('entrance/credentials.js');
+  const { device, deviceName } = await tab.load('features/entrance/credentials.js');
   assert.equal(device(), 'Chrome on Android');
   for (const stored of [device(), '\u200F\u2068Chrome\u2069 على \u2068Android\u2069', 'Chrome (Android)']) {
     assert.equal(deviceName(stored), 'Chrome auf Android');

@@ -9,11 +9,9 @@ async function search(q) {
   const browser = new Browser();
   const tab = browser.open();
   tab.window.document.documentElement.dataset.pictureTypes = 'image/png';
-  const { searchView } = await tab.load('full-text/view.js');
-  await settle();
-  await browser.take().answer({ readers: 'EVERYBODY' });
-  await browser.take().answer({}); // no announcements
-  (await tab.load('people.js')).meet([{ name: 'bob' }]);
+  const { searchView } = await tab.load('features/search/view.js');
+  await tab.load('features/poll/register.js');
+  (await tab.load('store/people.js')).meet([{ name: 'bob' }]);
   const { element } = searchView({ q, show: 'posts' });
   tab.window.document.body.append(element);
   await settle();
@@ -62,7 +60,8 @@ test('file names and poll options are marked', async () => {
 test('an edited post is marked again', async () => {
   const { tab, element, find } = await search('tea');
   await find({ text: 'tea' });
-  (await tab.load('edits.js')).learnEdit({ index: '7', text: 'More TEA', editTime: '2026-01-01T00:00:00Z' });
+  (await tab.load('store/posts.js')).learnText({ index: '7', text: 'More TEA', editTime: '2026-01-01T00:00:00Z' });
+  await settle();
   assert.deepEqual(texts(element, 'mark'), ['TEA']);
 });
 

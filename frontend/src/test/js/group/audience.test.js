@@ -11,17 +11,29 @@ async function open(settings, groups, browser = new Browser()) {
   const { document } = tab.window;
   // The test's DOM cannot set the value of a select.
   Object.defineProperty(Object.getPrototypeOf(document.createElement('select')), 'value', { writable: true });
-  const { Audience } = await tab.load('group/audience.js');
-  (await tab.load('community.js')).learnCommunity();
+  const { Audience } = await tab.load('features/compose/audience.js');
+  (await tab.load('store/community.js')).learnCommunity();
   await browser.take().answer({ readers: 'MEMBERS', standing: 'MEMBER', memberCount: 39, ...settings });
-  (await tab.load('group/memberships.js')).refreshGroups();
+  (await tab.load('store/groups.js')).refreshGroups();
   await settle();
   await browser.take().answer({ groups });
   const audience = new Audience(undefined, false);
   audience.show({});
   const select = audience.picker.lastChild;
   const choose = value => Object.assign(select, { value }).dispatchEvent(new document.defaultView.Event('input'));
-  return { browser, Audience, audience, choose, options: [...select.children].map(option => option.textContent) };
+  async function redraw() {
+    document.body.append(audience.line);
+    (await tab.load('store/community.js')).learnCommunity();
+    await browser.take().answer({ readers: 'MEMBERS', standing: 'MEMBER', memberCount: 40, ...settings });
+  }
+  return {
+    browser,
+    redraw,
+    Audience,
+    audience,
+    choose,
+    options: [...select.children].map(option => option.textContent),
+  };
 }
 
 test('a member of no group has nothing to choose', async () => {
@@ -39,9 +51,9 @@ test('a member of a group chooses once', async () => {
 });
 
 test('a choice in another tab does not change an open composer', async () => {
-  const { browser, audience } = await open({}, [CHOIR]);
+  const { browser, audience, redraw } = await open({}, [CHOIR]);
   (await open({}, [CHOIR], browser)).choose('');
-  audience.line.draw();
+  await redraw();
   assert.equal(audience.validate(), false);
 });
 
@@ -85,10 +97,10 @@ test('a draft for followers keeps its audience after unlocking, and is no announ
 test('the default "followers only" overrides an earlier choice, and everybody holds for one post', async () => {
   const before = await open({ locked: true }, []);
   before.choose('');
-  const { audience, choose } = await open({ locked: true, followersOnlyDefault: true }, [], before.browser);
+  const { audience, choose, redraw } = await open({ locked: true, followersOnlyDefault: true }, [], before.browser);
   assert.equal(JSON.stringify(audience.chosen), '{"followersOf":"ann"}');
   choose('');
-  audience.line.draw();
+  await redraw();
   assert.deepEqual([audience.validate(), JSON.stringify(audience.chosen)], [true, '{"unlisted":false}']);
   audience.show({});
   assert.equal(audience.chosen.followersOf, 'ann');

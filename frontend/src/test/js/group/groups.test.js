@@ -10,7 +10,7 @@ const CHOIR = { name: 'choir', role: 'GROUP_MEMBER' };
 async function open(names, browser = new Browser()) {
   const tab = browser.open();
   const page = { browser, tab };
-  for (const name of [...names, 'session.js', 'net.js']) {
+  for (const name of [...names, 'transport/session.js', 'transport/call.js', 'base/events.js']) {
     Object.assign(page, await tab.load(name));
   }
   await browser.advance(0);
@@ -25,7 +25,7 @@ async function learn({ browser, refreshGroups }, ...answer) {
 }
 
 test('a group post is stored under no key that a released tab sends', async () => {
-  const { browser, send } = await open(['outbox.js']);
+  const { browser, send } = await open(['drafts/outbox.js']);
   send(POST);
   const keys = Object.keys(browser.stored).filter(key => browser.stored[key].includes(POST.text));
   assert.equal(keys.length, 1);
@@ -33,7 +33,7 @@ test('a group post is stored under no key that a released tab sends', async () =
 });
 
 test('a group post waits for a host that knows its call', async () => {
-  const { browser, send, unsent } = await open(['outbox.js']);
+  const { browser, send, unsent } = await open(['drafts/outbox.js']);
   send(POST);
   for (const host of HOSTS) {
     const request = browser.take();
@@ -45,8 +45,8 @@ test('a group post waits for a host that knows its call', async () => {
 });
 
 test('another tab sends a group post to the same group, and a public twin does not confirm it', async () => {
-  const { browser, tab, send } = await open(['outbox.js']);
-  const other = await open(['outbox.js'], browser);
+  const { browser, tab, send } = await open(['drafts/outbox.js']);
+  const other = await open(['drafts/outbox.js'], browser);
   send(POST);
   const first = browser.take();
   await tab.close();
@@ -60,7 +60,7 @@ test('another tab sends a group post to the same group, and a public twin does n
 });
 
 test('an unsent group post leaves the browser when its author signs out', async () => {
-  const { browser, send, setSession } = await open(['outbox.js']);
+  const { browser, send, setSession } = await open(['drafts/outbox.js']);
   send(POST);
   await browser.take().fail();
   setSession();
@@ -70,13 +70,13 @@ test('an unsent group post leaves the browser when its author signs out', async 
 });
 
 test('a user without a password is never asked about', async () => {
-  const { browser, setSession } = await open(['group/memberships.js']);
+  const { browser, setSession } = await open(['store/groups.js']);
   setSession('bob');
   await browser.assertSilent();
 });
 
 test('the next user does not get the groups of the previous one', async () => {
-  const page = await open(['group/memberships.js']);
+  const page = await open(['store/groups.js']);
   page.refreshGroups();
   await settle();
   page.setSession('bob', 'other');
@@ -85,9 +85,9 @@ test('the next user does not get the groups of the previous one', async () => {
 });
 
 test('a burst of posts costs one request for the unread counts', async () => {
-  const { browser, tell, groupNamed } = await open(['group/memberships.js']);
+  const { browser, tell, groupNamed } = await open(['store/groups.js']);
   for (let i = 0; i < 50; i++) {
-    tell('groupPost', { group: 'choir' });
+    tell('live', { post: { group: 'choir' } });
     await browser.advance(10);
   }
   await browser.advance(3_000);
@@ -97,7 +97,7 @@ test('a burst of posts costs one request for the unread counts', async () => {
 });
 
 test('the stream asks every host for groups, also before the reader has one', async () => {
-  const { browser, listen } = await open(['inbox.js']);
+  const { browser, listen } = await open(['store/inbox.js']);
   listen('5');
   await settle();
   await browser.take().fail();
@@ -110,7 +110,7 @@ test('the stream asks every host for groups, also before the reader has one', as
 });
 
 test('the warning before deleting an account gets the groups that have no other manager', async () => {
-  const { browser, managedAlone } = await open(['group/memberships.js']);
+  const { browser, managedAlone } = await open(['store/groups.js']);
   const found = managedAlone();
   await settle();
   const groups = [CHOIR, { name: 'chess', role: 'MANAGER' }, { name: 'class5b', role: 'MANAGER', onlyManager: true }];
@@ -119,7 +119,7 @@ test('the warning before deleting an account gets the groups that have no other 
 });
 
 test('twelve groups of a member differ in colour', async () => {
-  const page = await open(['group/memberships.js']);
+  const page = await open(['store/groups.js']);
   const groups = [...'amybnzcodpeq'].map(name => ({ ...CHOIR, name }));
   await learn(page, { groups });
   assert.equal(new Set(groups.map(({ name }) => page.groupTone(name))).size, 12);

@@ -8,7 +8,7 @@ const UNSAVED = 'parley.unsavedLanguage.ann';
 async function openSettings(browser) {
   const tab = browser.open();
   tab.window.document.cookie = '';
-  (await tab.load('i18n/choice.js')).languageChoice();
+  (await tab.load('features/settings/language.js')).languageChoice();
   return browser.take();
 }
 

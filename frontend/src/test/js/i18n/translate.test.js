@@ -32,14 +32,14 @@ test('without its catalogue, the page is English from left to right', async () =
 
 test('a translation reorders elements, and values stay text', async () => {
   const { rich, tab } = await open('de', { '{a} <b>x</b>': '<b># {a}</b>.' });
-  const { h } = await tab.load('dom.js');
+  const { h } = await tab.load('widgets/dom.js');
   const line = h('p', {}, rich('{a} <b>x</b>', { a: '<i>{a}', b: parts => h('b', {}, parts) }));
   assert.deepEqual([line.textContent, line.querySelector('b > bdi').textContent], ['# <i>{a}.', '<i>{a}']);
 });
 
 test('lists and dates follow the language and the region', async () => {
   const { browser, tab, list, locale } = await open('de', {}, ['fr-FR', 'de-AT']);
-  const { dayOf } = await tab.load('text.js');
+  const { dayOf } = await tab.load('base/text.js');
   assert.deepEqual(
     [locale, list(['a', 'b', 'c']).join(''), dayOf(browser.clock.now - 86_400_000)],
     ['de-AT', 'a, b und c', 'gestern'],
@@ -60,7 +60,7 @@ test('every error reason that hosts send has a sentence', async () => {
 });
 
 test("an error is explained by its reason, or else in the host's words", async () => {
-  const { Refused } = await new Browser().open().load('net.js');
+  const { Refused } = await new Browser().open().load('transport/call.js');
   const message = (reason, metadata) => new Refused(403, { error: 'raw', reason, metadata }).message;
   assert.equal(
     message('ACCOUNT_SUSPENDED', { rule: '1', rule_text: 'Be kind', contact: 'Ann' }),

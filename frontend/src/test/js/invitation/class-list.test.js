@@ -5,8 +5,8 @@ import { allowFiles } from '../my-data/files.js';
 
 const tab = new Browser().open();
 allowFiles(tab);
-const { inBatches, readClassList } = await tab.load('invitation/class-list.js');
-const { readText } = await tab.load('my-data/csv.js');
+const { inBatches, readClassList } = await tab.load('features/invitation/class-list.js');
+const { readText } = await tab.load('base/csv.js');
 
 const GROUPS = [{ name: '2031b', displayName: 'Klasse 4b' }, { name: 'choir' }];
 const read = (text, groups = GROUPS, answers = {}) => readClassList(text, groups, ['en', 'de', 'tr', 'ar'], answers);

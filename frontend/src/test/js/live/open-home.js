@@ -3,6 +3,7 @@ import { Browser, settle } from '../browser.js';
 import '../views.js';
 
 const TOGETHER_MS = 300;
+const PARTS = ['announcement', 'compose', 'moderation', 'pin', 'policy', 'poll', 'sheet', 'quote'];
 
 export class OpenHome {
   browser = new Browser();
@@ -18,13 +19,16 @@ export class OpenHome {
     const { document } = home.tab.window;
     Object.assign(home.tab.window, { requestAnimationFrame() {}, matchMedia: () => ({}) });
     document.documentElement.dataset.pictureTypes = 'image/png';
-    home.net = await home.tab.load('net.js');
+    home.net = await home.tab.load('transport/call.js', 'transport/hosts.js', 'transport/stream.js');
     // With these modules loaded, a post is drawn whole in one step.
-    await home.tab.load('quote/embed.js');
-    await home.tab.load('sheet/view.js');
+    const { parts } = await home.tab.load(
+      'features/post/parts.js',
+      ...PARTS.map(name => `features/${name}/register.js`),
+    );
+    await home.tab.load('features/sheet/view.js');
     document.querySelector('link').dispatchEvent(new document.defaultView.Event('load'));
-    await (await home.tab.load('poll/view.js')).loadSheets();
-    home.view = (await home.tab.load('home.js')).homeView({ place: undefined, onwaiting() {} });
+    await Promise.all(parts.map(part => part.prepare?.([{ poll: { sheet: {} }, quoteOf: '1' }])));
+    home.view = (await home.tab.load('features/timeline/home.js')).homeView({ place: undefined, onwaiting() {} });
     document.body.append(home.view.element);
     await home.#serve();
     home.view.shown();

@@ -11,13 +11,17 @@ const dataByLines = piece => [...String(piece).matchAll(/^data: ?(.*)$/gm)].map(
 
 const parsed = [];
 const plain = new Browser();
-(await plain.open().load('net.js')).watch('/events', {}, { event: ({ data }) => parsed.push(JSON.stringify(data)) });
+(await plain.open().load('transport/stream.js')).watch(
+  '/events',
+  {},
+  { event: ({ data }) => parsed.push(JSON.stringify(data)) },
+);
 await settle();
 const stream = plain.take();
 
 const home = await OpenHome.open();
-const { MessageLog } = await home.tab.load('message-log.js');
-(await home.tab.load('session.js')).hear({ message: ({ detail }) => new MessageLog().add([detail]) });
+const { MessageLog } = await home.tab.load('features/message/log.js');
+(await home.tab.load('base/events.js')).hear({ message: ({ detail }) => new MessageLog().add([detail]) });
 
 for (const line of readFileSync(process.argv[2], 'ascii').trim().split('\n')) {
   const piece = Buffer.from(line, 'base64');

@@ -5,7 +5,7 @@ import { OpenHome } from './open-home.js';
 
 const PLACEHOLDER = 'This can’t be shown here.';
 
-const { EventStreamParser } = await new Browser().open().load('live/event-stream.js');
+const { EventStreamParser } = await new Browser().open().load('transport/event-stream.js');
 
 const message = (data, id = '') => ({ type: 'message', data, id });
 
@@ -76,7 +76,7 @@ test('a stream resumes after an event that has failed', async () => {
 
 test('a message that cannot be drawn costs no other message', async () => {
   const { tab, errors } = await OpenHome.open();
-  const log = new (await tab.load('message-log.js')).MessageLog();
+  const log = new (await tab.load('features/message/log.js')).MessageLog();
   const times = ['2026-01-01T00:00:00Z', 'never', '2026-01-01T00:00:00Z'];
   log.add(
     times.map((createTime, at) => ({ kind: 'TEXT', index: 3 - at, author: 'bob', text: `m${3 - at}`, createTime })),

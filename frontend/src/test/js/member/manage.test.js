@@ -12,7 +12,7 @@ for (const [staff, expected] of [
     const { document } = tab.window;
     // The test's DOM has no modal dialogs.
     Object.getPrototypeOf(document.createElement('dialog')).showModal = () => {};
-    (await tab.load('member/manage.js')).manageButton('weber', () => {}).click();
+    (await tab.load('features/member/manage.js')).manageButton('weber', () => {}).click();
     await settle();
     await browser.take().answer({ name: 'weber', standing: 'ADMINISTRATOR', hasPassword: true, staff });
     const menu = document.querySelector('dialog');
@@ -27,10 +27,10 @@ for (const [staff, expected] of [
 test('ending a membership mentions password links only with single sign-on', async () => {
   const browser = new Browser();
   const tab = browser.open();
-  const { endingEffect } = await tab.load('member/manage.js');
+  const { endingEffect } = await tab.load('features/member/manage.js');
   assert.doesNotMatch(endingEffect().textContent, /link for a new password/);
 
-  (await tab.load('community.js')).learnCommunity();
+  (await tab.load('store/community.js')).learnCommunity();
   await browser.take().answer({ readers: 'MEMBERS', standing: 'ADMINISTRATOR', signOnProvider: 'School' });
   assert.match(endingEffect().textContent, /link for a new password/);
 });

@@ -16,7 +16,7 @@ const USERS = [
 /** Returns the question's fields for these pages of users. */
 async function fieldsFor(...pages) {
   const browser = new Browser();
-  const fields = (await browser.open().load('member/staying.js')).stayingFields();
+  const fields = (await browser.open().load('features/member/staying.js')).stayingFields();
   for (const [number, users] of pages.entries()) {
     await settle();
     await browser.take().answer({ users, nextPageToken: number < pages.length - 1 ? 'more' : '' });
@@ -36,7 +36,7 @@ test('there is no offer if only administrators and staff stay', async () => {
 
 test('only plain members are made to wait', async () => {
   const browser = new Browser();
-  const done = (await browser.open().load('member/staying.js')).requireApproval();
+  const done = (await browser.open().load('features/member/staying.js')).requireApproval();
   await settle();
   await browser.take().answer({ users: USERS });
   const request = browser.take();
@@ -52,7 +52,7 @@ test('declining a former member is a deletion that can be undone', async () => {
   const { document } = tab.window;
   // The test's DOM has no modal dialogs.
   Object.getPrototypeOf(document.createElement('dialog')).showModal = () => {};
-  (await tab.load('member/manage.js')).removeAccount({ name: 'eve' });
+  (await tab.load('features/member/manage.js')).removeAccount({ name: 'eve' });
   await settle();
   await browser.take().answer({ name: 'eve', standing: 'WAITING', wasMember: true });
   await browser.take().answer({ invitations: [] });
@@ -67,7 +67,7 @@ test('a request that was approved while the dialog was open is not declined', as
   tab.window.FormData = class {
     *[Symbol.iterator]() {}
   };
-  (await tab.load('member/manage.js')).removeAccount({ name: 'eve' });
+  (await tab.load('features/member/manage.js')).removeAccount({ name: 'eve' });
   await settle();
   await browser.take().answer({ name: 'eve', standing: 'WAITING' });
   document.querySelector('dialog form').dispatchEvent(new document.defaultView.Event('submit'));

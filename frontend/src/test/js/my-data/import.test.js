@@ -7,7 +7,7 @@ async function open(module) {
   const browser = new Browser();
   const tab = browser.open();
   allowFiles(tab);
-  return { browser, ...(await tab.load(`my-data/${module}.js`)) };
+  return { browser, ...(await tab.load(`features/my-data/${module}.js`)) };
 }
 
 const { readCsv, guessKind, rowsOf } = await open('csv');

@@ -4,7 +4,7 @@ import { Browser, settle } from '../browser.js';
 
 test('joins that share a line count once, if the host reports them', async () => {
   const browser = new Browser();
-  const page = await browser.open().load('inbox.js');
+  const page = await browser.open().load('store/inbox.js');
   page.listen();
   await settle();
   const stream = browser.take();
@@ -17,7 +17,7 @@ test('joins that share a line count once, if the host reports them', async () =>
 
 test('a stream that has had an inbox keeps it when it resumes', async () => {
   const browser = new Browser();
-  const page = await browser.open().load('inbox.js');
+  const page = await browser.open().load('store/inbox.js');
   page.listen();
   await settle();
   const first = browser.take();

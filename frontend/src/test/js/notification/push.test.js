@@ -33,14 +33,14 @@ async function open() {
   browser.stored['parley.push.ann'] = 'true';
   const tab = browser.open();
   allowPush(tab, 'old');
-  const { learnCommunity } = await tab.load('community.js');
+  const { learnCommunity } = await tab.load('store/community.js');
   const learnKey = pushKey => {
     learnCommunity();
     return browser.take().answer({ pushKey, standing: 'MEMBER' });
   };
   await learnKey('old');
-  const { wantedAlerts } = await tab.load('notification/push-kinds.js');
-  await tab.load('notification/push.js');
+  const { wantedAlerts } = await tab.load('features/push/kinds.js');
+  await tab.load('features/push/push.js');
   await settle();
   return { browser, learnKey, alerts: wantedAlerts() };
 }

@@ -8,8 +8,8 @@ const POST = { index: '7', author: 'bob' };
 async function open() {
   const browser = new Browser();
   const tab = browser.open();
-  const rules = await tab.load('policy/rules.js');
-  (await tab.load('community.js')).communityKnown();
+  const rules = await tab.load('features/policy/rules.js');
+  (await tab.load('store/community.js')).communityKnown();
   await browser.take().answer({ standing: 'MEMBER' });
   const { document } = tab.window;
   const article = document.createElement('article');
@@ -68,7 +68,7 @@ test('a live post for followers’ quotes is read again before it is quoted', as
 
 test('a post has only the policies that were chosen, and that fit its place', async () => {
   const { tab } = await open();
-  const { PolicyChoice } = await tab.load('policy/choice.js');
+  const { PolicyChoice } = await tab.load('features/policy/choice.js');
   const fields = (destination, draft = { replyPolicy: 'NOBODY', quotePolicy: 'EVERYBODY' }) => {
     const choice = new PolicyChoice(() => destination);
     choice.show(draft);
@@ -84,7 +84,7 @@ test('a post has only the policies that were chosen, and that fit its place', as
 test('a refused post stays in the outbox, and the next one is sent', async () => {
   for (const reason of ['THREAD_CLOSED', 'REPLIES_LIMITED', 'QUOTES_LIMITED']) {
     const browser = new Browser();
-    const outbox = await browser.open().load('outbox.js');
+    const outbox = await browser.open().load('drafts/outbox.js');
     outbox.send({ text: 'one' });
     outbox.send({ text: 'two', replyPolicy: 'NOBODY' });
     await browser.take().answer({ reason }, 403);

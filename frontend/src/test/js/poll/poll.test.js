@@ -8,14 +8,14 @@ const VOTED = { ...OPEN, voterCount: 1, ownChoices: [1] };
 async function selectFriday() {
   const browser = new Browser();
   const tab = browser.open();
-  const { Ballot } = await tab.load('poll/ballot.js');
+  const { Ballot } = await tab.load('store/ballot.js');
   return { browser, tab, ballot: Object.assign(new Ballot('7', OPEN), { selected: [1] }) };
 }
 
 async function show(poll) {
   const browser = new Browser();
   const tab = browser.open();
-  const form = (await tab.load('poll/view.js')).pollOf({ index: '7', poll });
+  const form = (await tab.load('features/poll/view.js')).pollOf({ index: '7', poll });
   const box = { top: 100, bottom: 300 };
   form.getBoundingClientRect = () => box;
   tab.window.document.body.append(form);
@@ -63,7 +63,7 @@ test('a vote is not retried with the token of the next user', async () => {
   const { browser, tab, ballot } = await selectFriday();
   const refused = assert.rejects(ballot.vote());
   await browser.take().fail();
-  (await tab.load('session.js')).setSession('bob', 'other');
+  (await tab.load('transport/session.js')).setSession('bob', 'other');
   await browser.assertSilent();
   await refused;
 });

@@ -6,12 +6,12 @@ import { Browser, settle } from '../browser.js';
 async function open() {
   const tab = new Browser().open();
   const { document } = tab.window;
-  const box = (await tab.load('dom.js')).h('input', { type: 'checkbox', name: 'on' });
+  const box = (await tab.load('widgets/dom.js')).h('input', { type: 'checkbox', name: 'on' });
   const element = document.createElement('div');
   element.append(box);
   const saves = [];
   const save = change => new Promise((resolve, reject) => saves.push({ on: change.on, resolve, reject }));
-  (await tab.load('preferences/saving.js')).savingAtOnce(element, {}, save);
+  (await tab.load('widgets/saving.js')).savingAtOnce(element, {}, save);
   function toggle() {
     box.checked = !box.checked;
     box.dispatchEvent(new document.defaultView.Event('change', { bubbles: true }));

@@ -6,7 +6,7 @@ import { Browser, HOSTS } from '../browser.js';
 async function send() {
   const browser = new Browser();
   const tab = browser.open();
-  const outbox = await tab.load('outbox.js');
+  const outbox = await tab.load('drafts/outbox.js');
   await browser.advance(0);
   outbox.send({ text: 'confidential', followersOf: 'ann' });
   return { browser, tab, outbox };
@@ -17,7 +17,7 @@ test('a followers-only post is stored under no key that a released tab sends, an
   const keys = () => Object.keys(browser.stored).filter(key => browser.stored[key].includes('confidential'));
   assert.equal(keys().length, 1);
   assert.doesNotMatch(keys()[0], /^parley\.(outbox\.|wish\.|private\..* (outbox|group-post) )/);
-  (await tab.load('session.js')).setSession();
+  (await tab.load('transport/session.js')).setSession();
   assert.deepEqual(keys(), []);
 });
 

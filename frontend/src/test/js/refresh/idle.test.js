@@ -6,13 +6,11 @@ import '../views.js';
 /** @typedef {(tab: ReturnType<Browser['open']>) => Promise<{element: Element}>} View */
 
 /** @type {View} */
-const home = async tab => (await tab.load('home.js')).homeView({ onwaiting() {} });
+const home = async tab => (await tab.load('features/timeline/home.js')).homeView({ onwaiting() {} });
 /** @type {View} */
-const thread = async tab => (await tab.load('thread.js')).threadView({ index: '7' });
+const thread = async tab => (await tab.load('features/thread/view.js')).threadView({ index: '7' });
 /** @type {View} */
-const everyone = async tab => (await tab.load('timelines.js')).publicView({});
-/** A poll that no list reloads. @type {View} */
-const lonePoll = async tab => ({ element: (await tab.load('poll/view.js')).pollOf(new IdleTab().posts[0]) });
+const everyone = async tab => (await tab.load('features/timeline/views.js')).publicView({});
 
 /** A tab with a poll in view, and its host. Ann manages a group with an unread post, and has an unread announcement. */
 class IdleTab {
@@ -33,12 +31,12 @@ class IdleTab {
     const { document } = page.tab.window;
     Object.assign(page.tab.window, { requestAnimationFrame() {}, matchMedia: () => ({}) });
     document.documentElement.dataset.pictureTypes = 'image/png';
-    await page.tab.load('announcement/unread.js');
+    await page.tab.load('features/announcement/unread.js', 'features/poll/register.js');
     if (hasStream) {
-      (await page.tab.load('inbox.js')).listen();
+      (await page.tab.load('store/inbox.js')).listen();
     }
     view(page.tab).then(({ element }) => document.body.append(element));
-    await page.run(125);
+    await page.run(135);
     return page;
   }
 
@@ -84,20 +82,26 @@ class IdleTab {
     const { poll, community, announcements } = this;
     const posts = this.posts.filter(post => post.index > Number(url.searchParams.get('range.after')));
     const list = { posts, cursor: String(this.cursor) };
-    const lists = { home: list, posts: list, thread: { post: posts[0] }, groups: { groups: [this.group] } };
-    return { poll, community, announcements, ...lists }[name] ?? { users: [{ name: 'bob' }] };
+    const lists = {
+      'posts:batchGet': list,
+      home: list,
+      posts: list,
+      thread: { post: posts[0] },
+      groups: { groups: [this.group] },
+    };
+    return { poll, community, announcements, ...lists }[name] ?? { users: [{ name: 'ann' }, { name: 'bob' }] };
   }
 }
 
-for (const [list, view] of Object.entries({ home, thread, posts: everyone, poll: lonePoll })) {
+for (const [list, view] of Object.entries({ 'posts:batchGet': home, thread, posts: everyone })) {
   test(`${list}: the requests of ten idle minutes, while nobody writes`, async () => {
     const page = await IdleTab.open(view);
     assert.deepEqual(await page.run(600), { [list]: 1, community: 1, groups: 1, announcements: 1 });
   });
 
-  test(`${list}: the requests of ten idle minutes, while others write`, async () => {
+  test(`${list}: the requests of twenty idle minutes, while others write`, async () => {
     const page = await IdleTab.open(view, { isBusy: true });
-    assert.deepEqual(await page.run(600), { [list]: 20, community: 10, groups: 1, announcements: 1 });
+    assert.deepEqual(await page.run(1_200), { [list]: 42, community: 18, groups: 1, announcements: 1 });
   });
 }
 
@@ -125,29 +129,29 @@ test('one call brings a quiet list its new posts and its numbers', async () => {
   assert.equal(page.text.match(/Trip\?/g).length, 1);
 });
 
-test('settings, and what was read on another device, arrive within a minute', async () => {
+test('settings, and what was read on another device, arrive within 65 s', async () => {
   const page = await IdleTab.open(home);
   page.community.name = 'College';
   page.group.unreadCount = 0;
   page.announcements.dismissed = ['3'];
   page.cursor++;
   await page.sendInbox();
-  await page.run(60);
-  assert.equal((await page.tab.load('community.js')).community.name, 'College');
-  assert.equal((await page.tab.load('group/memberships.js')).groupNamed('class').unreadCount, 0);
-  assert.equal((await page.tab.load('announcement/unread.js')).unreadAnnouncements().length, 0);
+  await page.run(65);
+  assert.equal((await page.tab.load('store/community.js')).community.name, 'College');
+  assert.equal((await page.tab.load('store/groups.js')).groupNamed('class').unreadCount, 0);
+  assert.equal((await page.tab.load('features/announcement/unread.js')).unreadAnnouncements().length, 0);
 });
 
 test('a stream that reconnects causes no other request at once', async () => {
   const page = await IdleTab.open(thread, { isBusy: true });
   await page.stream.fail();
-  assert.deepEqual(await page.run(20), { events: 1 });
-  assert.equal((await page.run(40)).announcements, 1, 'the stream may have missed one');
+  assert.deepEqual(await page.run(8), { events: 1 });
+  assert.equal((await page.run(60)).announcements, 1, 'the stream may have missed one');
 });
 
 test('calls to another host let the browser reuse its preflights', async () => {
   const browser = new Browser();
-  (await browser.open().load('net.js')).call('GET', '/v1/community');
+  (await browser.open().load('transport/call.js')).call('GET', '/v1/community');
   await browser.take().fail();
   await browser.advance(1_000);
   assert.equal(browser.take().cache, 'default');

@@ -42,7 +42,7 @@ for (const [entry, expected] of [
   [{ text: 'did something new', rule: 2 }, 'ann did something new / Rule 2'],
 ]) {
   test(`the audit log says: ${expected}`, async () => {
-    const { auditRow } = await new Browser().open().load('report/audit.js');
+    const { auditRow } = await new Browser().open().load('features/administration/audit.js');
     const { children } = auditRow({ ...UNSET, by: 'ann', ...entry });
     assert.equal([...children].map(part => part.textContent.trim()).join(' / '), expected);
   });
@@ -53,7 +53,7 @@ test('the audit log translates the host of an operator', async () => {
   tab.window.document.documentElement.lang = 'de';
   tab.window.navigator.languages = ['de'];
   Object.assign(tab.window, { parleyCatalogue: { '(host {number})': '(Server {number})', '(host)': '(Server)' } });
-  const { auditRow } = await tab.load('report/audit.js');
+  const { auditRow } = await tab.load('features/administration/audit.js');
   /** @param {string} by */
   const text = by => auditRow({ ...UNSET, by, action: 'CLOSE_REPORT' }).textContent.trim();
   assert.equal(text('(host 12)'), 'An operator (Server 12) closed a report');
@@ -61,7 +61,7 @@ test('the audit log translates the host of an operator', async () => {
 });
 
 test('a notification without a name and a result claims neither', async () => {
-  const { reportClosedText } = await new Browser().open().load('report/notice.js');
+  const { reportClosedText } = await new Browser().open().load('features/moderation/notice.js');
   assert.equal(
     reportClosedText({ ...UNSET, about: '' })
       .join('')
@@ -79,7 +79,7 @@ for (const [audience, answer, status, words, canOpen] of [
 ]) {
   test(`a reported post says: ${words.source}`, async () => {
     const browser = new Browser();
-    const { sourceOf } = await browser.open().load('report/source.js');
+    const { sourceOf } = await browser.open().load('features/moderation/source.js');
     const { link, note } = sourceOf({ author: 'bob', index: '7', ...audience });
     await browser.take().answer(answer, status);
     assert.match(note.textContent, words);

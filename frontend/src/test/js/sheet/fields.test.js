@@ -21,7 +21,7 @@ async function open(name) {
 const local = value => new Date(value).toISOString();
 
 test('a camp that moves onto the weekend when clocks change keeps the hour of its end', async () => {
-  const { eventFields, enter } = await open('sheet/event.js');
+  const { eventFields, enter } = await open('features/sheet/event.js');
   const camp = eventFields({ startTime: local('2026-03-20T16:00'), endTime: local('2026-03-22T14:00') });
   for (const [start, end] of [
     ['2026-03-27T16:00', '2026-03-29T14:00'],
@@ -33,7 +33,7 @@ test('a camp that moves onto the weekend when clocks change keeps the hour of it
 });
 
 test('the end of the answers moves with the event, and stays between now and its start', async () => {
-  const { eventFields, endField, enter } = await open('sheet/event.js');
+  const { eventFields, endField, enter } = await open('features/sheet/event.js');
   for (const [end, start, expected] of [
     ['2026-01-14T18:00', '2026-01-09T10:00', '2026-01-07T18:00'],
     ['2026-01-14T18:00', '2026-04-16T10:00', '2026-04-14T18:00'],
@@ -51,19 +51,19 @@ test('the end of the answers moves with the event, and stays between now and its
 });
 
 test('one row of a spreadsheet becomes an option or a location', async () => {
-  const { PollEditor, enter } = await open('poll/editor.js');
+  const { PollEditor, enter } = await open('features/poll/editor.js');
   const editor = new PollEditor();
   editor.draft = { options: ['', '11:00\t\tU14\t'], durationSeconds: 300 };
   const input = editor.element.querySelector('[name=option]');
   enter(input, '10:00\tU12');
   assert.equal(input.value, '10:00 U12');
   assert.deepEqual([...editor.written.options], ['10:00 U12', '11:00 U14']);
-  const { eventFields } = await open('sheet/event.js');
+  const { eventFields } = await open('features/sheet/event.js');
   assert.equal(eventFields({ location: 'Gym\t2' }).read().location, 'Gym 2');
 });
 
 test('a refusal marks its field until it is corrected', async () => {
-  const { PollEditor, enter } = await open('poll/editor.js');
+  const { PollEditor, enter } = await open('features/poll/editor.js');
   const editor = new PollEditor();
   editor.draft = { options: ['A B', '', 'A\tB', 'x'.repeat(101)], durationSeconds: 300 };
   const inputs = [...editor.element.querySelectorAll('[name=option]')];

@@ -16,7 +16,12 @@ test('a scheduled sheet moves beyond its end only together with a new end', asyn
   };
   const local = value => new Date(value).toISOString();
   const post = { text: 'Match', poll: { endTime: local('2026-01-16T10:00'), sheet: {} } };
-  (await tab.load('scheduled/dialog.js')).edit('/v1/users/ann/scheduled/7', post, local('2026-01-14T10:00'), false);
+  (await tab.load('features/scheduled/dialog.js')).edit(
+    '/v1/users/ann/scheduled/7',
+    post,
+    local('2026-01-14T10:00'),
+    false,
+  );
   const form = document.querySelector('dialog form');
   for (const input of form.querySelectorAll('input, textarea')) {
     input.defaultValue = input.value;

@@ -17,7 +17,7 @@ async function open(name) {
 }
 
 test('a series keeps its request when it is sent again', async () => {
-  const { browser, document, submit, createSeries } = await open('sheet/repeat.js');
+  const { browser, document, submit, createSeries } = await open('features/sheet/repeat.js');
   const repeat = { everyWeeks: 1, lastDay: '2026-05-27', daysAhead: 6 };
   const post = { text: 'Training', group: 'team', poll: { options: ['Yes'], sheet: { event: EVENT, repeat } } };
   await assert.rejects(createSeries({ ...post, pictures: [{ id: '1' }] }), /can’t have files/);
@@ -38,7 +38,7 @@ test('a series keeps its request when it is sent again', async () => {
 });
 
 test('a change of all following dates begins with the next one, and sends only what differs', async () => {
-  const { browser, document, submit, change } = await open('sheet/series.js');
+  const { browser, document, submit, change } = await open('features/sheet/series.js');
   const series = {
     author: 'coach',
     dates: [{ number: 2, text: 'Training', event: EVENT, options: [{ text: 'Yes' }] }],

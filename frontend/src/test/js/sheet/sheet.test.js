@@ -20,7 +20,7 @@ const answered = (choice, ownAnswer) => ({
 async function open(poll) {
   const browser = new Browser();
   const tab = browser.open();
-  const { SheetState } = await tab.load('sheet/state.js');
+  const { SheetState } = await tab.load('store/sheet.js');
   return { browser, tab, state: new SheetState('7', poll) };
 }
 
@@ -28,7 +28,7 @@ async function show(poll, post = {}) {
   const browser = new Browser();
   const tab = browser.open();
   tab.window.document.documentElement.dataset.pictureTypes = 'image/png';
-  const form = (await tab.load('sheet/view.js')).sheetOf({ ...POST, ...post, poll });
+  const form = (await tab.load('features/sheet/view.js')).sheetOf({ ...POST, ...post, poll });
   form.getBoundingClientRect = () => ({ top: 100, bottom: 300 });
   tab.window.document.body.append(form);
   return { browser, tab, form };
@@ -158,7 +158,7 @@ test('quick taps for two children both count, and a second tap takes one back', 
 });
 
 test('the CSV file names each person, her member, and who waits', async () => {
-  const { csvOf } = await new Browser().open().load('sheet/files.js');
+  const { csvOf } = await new Browser().open().load('features/sheet/files.js');
   const answers = [
     { user: 'al', people: [{ id: '1', name: '=Mia', waiting: [{ position: 1 }] }] },
     {
@@ -211,7 +211,7 @@ test('counts are refreshed after the end, until the sheet is final', async () =>
 
 test('the outbox recognizes a sheet although its text has gained the notice', async () => {
   const { browser, tab } = await open(OPEN);
-  const outbox = await tab.load('outbox.js');
+  const outbox = await tab.load('drafts/outbox.js');
   await browser.advance(0);
   outbox.send({ text: 'Who?', poll: { options: ['Yes', 'No'], sheet: { names: 'AUTHOR' } } });
   outbox.recognize([{ ...browser.take().body, ...POST, author: 'ann', text: `Who?\n\n${SHEET.notice}` }]);
@@ -220,7 +220,7 @@ test('the outbox recognizes a sheet although its text has gained the notice', as
 
 test('the CSV file has the last answer of each user from all pages', async () => {
   const { browser, tab, state } = await open(OPEN);
-  const file = (await tab.load('sheet/dialogs.js')).loadCsv(state);
+  const file = (await tab.load('features/sheet/dialogs.js')).loadCsv(state);
   await browser.take().answer({ answers: [{ user: 'bob', choices: [0] }], nextPageToken: '1' });
   await browser.take().answer({ nextPageToken: '2' });
   const last = browser.take();
@@ -231,7 +231,7 @@ test('the CSV file has the last answer of each user from all pages', async () =>
 });
 
 test('the CSV file is UTF-16 with tabs, in the order of the options', async () => {
-  const { csvOf } = await new Browser().open().load('sheet/files.js');
+  const { csvOf } = await new Browser().open().load('features/sheet/files.js');
   const answers = [
     { user: 'jo', displayName: 'Jörg 🚗', choices: [1] },
     { user: 'al', choices: [0] },
@@ -242,7 +242,7 @@ test('the CSV file is UTF-16 with tabs, in the order of the options', async () =
 });
 
 test('only a text that a spreadsheet would run or change gets an apostrophe', async () => {
-  const { csvOf } = await new Browser().open().load('sheet/files.js');
+  const { csvOf } = await new Browser().open().load('features/sheet/files.js');
   const row = text => linesOf(csvOf([{ text }], [{ user: text, choices: [0] }]))[0];
   for (const text of ['=1+1', '+1', '-x', '@SUM(A1)', '\t=1', '\uFF1D1', '007', '1-2']) {
     assert.equal(row(text), `"'${text}"\t`.repeat(3));
@@ -282,7 +282,7 @@ test('a quiet sheet follows a manager’s change, and marks what is newer than t
     await browser.advance(2_000);
     await browser.requests.shift()?.answer(poll);
   }
-  (await tab.load('session.js')).tell('edited', { index: '7' });
+  (await tab.load('base/events.js')).tell('edited', { index: '7' });
   await browser.advance(2_000);
   const changes = [
     { kind: 'OPTION_ADDED', option: 2, revision: 1 },
@@ -326,7 +326,7 @@ test('after the end, a reader can change Yes to No, but not back', async () => {
 
 test('notifications about one sheet say what happened, and to which option', async () => {
   const { tab } = await show(OPEN);
-  const { reasonFor } = await tab.load('notification/view.js');
+  const { reasonFor } = await tab.load('features/notification/lines.js');
   const sheetChanges = [{ kind: 'TIME' }, { kind: 'PLACES', option: 1 }];
   for (const [notification, expected, post] of [
     [{ kind: 'SHEET_CHANGED', sheetChanges }, /changed a sign-up · Time changed · Number of places changed: I drive$/],
@@ -354,7 +354,7 @@ test('only a web address as the place becomes a link', async () => {
 
 test('a sheet that is used again keeps its audience, and its hour in summer time', async () => {
   process.env.TZ = 'Europe/Berlin';
-  const { nextDraft } = await new Browser().open().load('sheet/again.js');
+  const { nextDraft } = await new Browser().open().load('features/sheet/again.js');
   const startTime = '2040-03-24T09:00:00Z';
   const { group, poll } = nextDraft(
     { ...POST, group: 'team' },

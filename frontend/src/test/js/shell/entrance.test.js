@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Browser } from '../browser.js';
 
-const { isWeak } = await new Browser().open().load('password/strength.js');
+const { isWeak } = await new Browser().open().load('features/entrance/strength.js');
 const NAMES = ['jm', 'Jürgen Müller', undefined];
 
 test('common words, names, sequences, repetitions and dates are weak passwords', () => {
@@ -23,9 +23,9 @@ test('a call that is refused while the reader signs out reports no expired sessi
   const browser = new Browser();
   const tab = browser.open();
   tab.window.document.documentElement.dataset.pictureTypes = 'image/png';
-  const { signOut } = await tab.load('entrance/sign-out.js');
-  const { call } = await tab.load('net.js');
-  const { hear, me } = await tab.load('session.js');
+  const { signOut } = await tab.load('features/entrance/sign-out.js');
+  const { call } = await tab.load('transport/call.js');
+  const { hear, me } = await tab.load('transport/session.js', 'base/events.js');
   const events = [];
   hear({ unproven: () => events.push('unproven'), session: () => events.push('session') });
 
@@ -53,7 +53,7 @@ for (const [community, takesPasswords, offered] of [
     delete browser.stored['parley.session'];
     const tab = browser.open();
     tab.window.document.documentElement.dataset.takesPasswords = String(takesPasswords);
-    const { communityKnown, maySignUp } = await tab.load('community.js');
+    const { communityKnown, maySignUp } = await tab.load('store/community.js');
     communityKnown();
     await browser.take().answer(community);
     assert.equal(maySignUp(), offered);

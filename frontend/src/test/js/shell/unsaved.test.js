@@ -11,7 +11,7 @@ async function openDialog(more = () => []) {
   const browser = new Browser();
   const tab = browser.open();
   const member = memberIn(tab);
-  const dom = await tab.load('dom.js');
+  const dom = await tab.load('widgets/dom.js', 'widgets/dialog.js', 'widgets/form.js');
   const text = dom.h('textarea', { name: 'text' }, 'Match');
   const saves = [];
   dom.ask(
@@ -152,7 +152,12 @@ async function openPage(address, answers = {}) {
       }
     }
   }
-  for (const module of ['shell/reading.js', 'upcoming/view.js', 'scheduled/view.js', 'followed-tags/views.js']) {
+  for (const module of [
+    'shell/reading.js',
+    'features/upcoming/view.js',
+    'features/scheduled/view.js',
+    'features/tags/views.js',
+  ]) {
     await tab.load(module);
   }
   const router = await tab.load('shell/router.js');
@@ -162,7 +167,7 @@ async function openPage(address, answers = {}) {
     ...member,
     window,
     run,
-    tell: (await tab.load('session.js')).tell,
+    tell: (await tab.load('base/events.js')).tell,
     title: () => document.querySelector('main h1').textContent,
     input: () => document.querySelector('main input'),
     go: to => run(router.go(to)),
@@ -247,13 +252,17 @@ const sourcesIn = folder =>
 test('no dialog and no view can bypass the question', () => {
   const sources = sourcesIn('').map(name => [name, readFileSync(new URL(name, PAGE), 'utf8')]);
   const using = pattern => sources.flatMap(([name, source]) => (pattern.test(source) ? name : [])).sort();
-  assert.deepEqual(using(/showModal|\(\s*'dialog',|Element\('dialog'|<dialog/), ['dom.js'], 'use openDialog');
+  assert.deepEqual(
+    using(/showModal|\(\s*'dialog',|Element\('dialog'|<dialog/),
+    ['widgets/dialog.js'],
+    'use openDialog',
+  );
   assert.deepEqual(using(/onclick: \(\) => \w*dialog\.close\(\)/i), [], 'use cancelButton or dismiss');
   assert.deepEqual(using(/pushState|\bmain\.replaceChildren/), ['shell/router.js'], 'use go');
   assert.deepEqual(using(/contenteditable|attachShadow/i), [], 'shell/unsaved.js sees only ordinary fields');
   assert.deepEqual(
     using(/beforeunload/),
-    ['attachments.js', 'factors/recovery-codes.js', 'sheet/view.js', 'shell/unsaved.js'],
+    ['drafts/attachments.js', 'features/factors/recovery-codes.js', 'features/sheet/view.js', 'widgets/unsaved.js'],
     'use guard for input. The others protect a running upload, codes that are shown once, and a running answer',
   );
 });

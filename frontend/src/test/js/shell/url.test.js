@@ -6,8 +6,8 @@ import { Browser } from '../browser.js';
 const EXAMPLES = new URL('../../../../../proto/log/src/test/resources/parley/log/links.txt', import.meta.url);
 
 const tab = new Browser().open();
-const { linked, linksIn } = await tab.load('links.js');
-const { webLink } = await tab.load('shell/url.js');
+const { linked, linksIn } = await tab.load('widgets/links.js');
+const { webLink } = await tab.load('widgets/web-link.js');
 
 /** @param {string} written */
 const visible = written => [...webLink(written).childNodes].find(node => !node.tagName).textContent;

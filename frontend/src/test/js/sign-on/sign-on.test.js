@@ -16,12 +16,12 @@ function open() {
 /** Loads the document that ends single sign-on. */
 function finish(tab) {
   tab.window.document.body.innerHTML = '<meta name="parley-user" content="uma"><meta name="parley-token" content="t">';
-  return tab.load('sign-on/finish.js');
+  return tab.load('features/entrance/sign-on-finish.js');
 }
 
 test('the button appears when the settings arrive, and sign-on returns to its view', async () => {
   const { browser, tab, visited } = open();
-  const element = (await tab.load('sign-on/views.js')).signOnButton('/search?q=zoo');
+  const element = (await tab.load('features/entrance/sign-on.js')).signOnButton('/search?q=zoo');
   await browser.advance(0);
   await browser.take().answer({ signOnProvider: 'id.example.org' });
   assert.equal(element.querySelector('a').textContent, 'Continue with id.example.org');
@@ -35,14 +35,14 @@ test('the button appears when the settings arrive, and sign-on returns to its vi
 
 test('after a sign-out, the provider must ask who signs in, and its logout is offered', async () => {
   const { browser, tab } = open();
-  const { signOnButton } = await tab.load('sign-on/views.js');
+  const { signOnButton } = await tab.load('features/entrance/sign-on.js');
   const links = element => Array.from(element.querySelectorAll('a'), link => link.getAttribute('href'));
   const before = signOnButton('/');
   await browser.advance(0);
   await browser.take().answer({ signOnProvider: 'id.example.org' });
   assert.deepEqual(links(before), ['/oidc/start']);
 
-  (await tab.load('session.js')).setSession();
+  (await tab.load('transport/session.js')).setSession();
   const after = signOnButton('/');
   await browser.advance(0);
   await browser.take().answer({ signOnProvider: 'id.example.org' });
@@ -51,7 +51,7 @@ test('after a sign-out, the provider must ask who signs in, and its logout is of
 
 test('a community without a provider has no button', async () => {
   const { browser, tab } = open();
-  const element = (await tab.load('sign-on/views.js')).signOnButton('/');
+  const element = (await tab.load('features/entrance/sign-on.js')).signOnButton('/');
   await browser.advance(0);
   await browser.take().answer({});
   assert.equal(element.innerHTML, '');
@@ -61,7 +61,7 @@ test('the settings of a linked account name a provider that is known only later'
   const browser = new Browser();
   const tab = browser.open();
   tab.window.document.documentElement.dataset.pictureTypes = 'image/png';
-  const { settingsView } = await tab.load('preferences/view.js');
+  const { settingsView } = await tab.load('features/settings/view.js');
   const loading = settingsView({ show: 'security' });
   await browser.advance(1_000);
   const answer = (path, json) => browser.requests.find(({ url }) => url.pathname === path).answer(json);
@@ -75,8 +75,8 @@ test('the settings of a linked account name a provider that is known only later'
 
 test('a destination stays on this site, and is used once', async () => {
   const { tab } = open();
-  const { setDestination } = await tab.load('storage.js');
-  const { takeDestination } = await tab.load('sign-on/destination.js');
+  const { setDestination } = await tab.load('base/storage.js');
+  const { takeDestination } = await tab.load('features/entrance/destination.js');
   setDestination('//elsewhere.test/');
   assert.equal(new URL(takeDestination(), HOSTS[0]).origin, HOSTS[0]);
   assert.equal(takeDestination(), `${HOSTS[0]}/`);

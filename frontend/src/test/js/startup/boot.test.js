@@ -11,9 +11,15 @@ async function boot(browser = new Browser(), dataset = {}) {
   window.document.body.innerHTML =
     '<main></main><template id="reading-modules"></template><template id="load-failure"><p>failed</p></template>';
   Object.assign(window, { history: {}, sessionStorage: window.localStorage });
-  await tab.load('startup/boot.js');
+  await tab.load('shell/boot.js');
   const [community, ...others] = browser.requests.splice(0);
-  return { browser, tab, community, others, net: await tab.load('net.js') };
+  return {
+    browser,
+    tab,
+    community,
+    others,
+    net: await tab.load('transport/call.js', 'transport/hosts.js', 'transport/stream.js'),
+  };
 }
 
 test('the modules of the first view share a prefetched response', async () => {
@@ -54,7 +60,7 @@ for (const [failure, cause] of Object.entries({
 
 for (const [change, cause] of Object.entries({
   'a write': ({ browser, net }) => Promise.all([net.call('PUT', '/write'), browser.take().answer({})]),
-  'another sign-in': async ({ tab }) => (await tab.load('session.js')).setSession('bob', 'other'),
+  'another sign-in': async ({ tab }) => (await tab.load('transport/session.js')).setSession('bob', 'other'),
   'a live event': async ({ browser, net }) => {
     net.watch('/events', {}, { event() {} });
     await settle();

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Browser } from '../browser.js';
 
-const { Conversations } = await new Browser().open().load('timeline/conversations.js');
+const { Conversations } = await new Browser().open().load('features/post/conversations.js');
 
 const post = (index, replyTo = 0) => ({ index: String(index), replyTo: String(replyTo) });
 const boost = (index, boosted) => ({ ...boosted, boost: { index: String(index) } });

@@ -7,16 +7,16 @@ const ENTRY = { index: '7', author: 'coach', title: '<b>Match</b>', endTime: '20
 async function open(calendarsOff = false) {
   const browser = new Browser();
   const tab = browser.open();
-  const { community } = await tab.load('community.js');
+  const { community } = await tab.load('store/community.js');
   Object.assign(community, { readers: 'EVERYBODY', standing: 'MEMBER', calendarsOff });
-  await tab.load('upcoming/link.js');
+  await tab.load('features/upcoming/link.js');
   await browser.take().answer({ entries: [ENTRY] });
   return { browser, tab };
 }
 
 test('the link follows the entries, and an idle tab never asks for them', async () => {
   const { browser, tab } = await open();
-  const { tell } = await tab.load('session.js');
+  const { tell } = await tab.load('base/events.js');
   assert.ok(browser.stored['parley.hasUpcoming']);
   tell('view');
   await browser.advance(3_600_000);
@@ -30,7 +30,7 @@ test('the link follows the entries, and an idle tab never asks for them', async 
 
 test('only a change since the answer stands out, and no address is offered while they are off', async () => {
   const { browser, tab } = await open(true);
-  const view = (await tab.load('upcoming/view.js')).upcomingView();
+  const view = (await tab.load('features/upcoming/view.js')).upcomingView();
   const answered = { ownChoices: ['Drive'] };
   const kinds = [{}, { ...answered, ownAnswerOutdated: true }, answered, { cancelled: true }, { author: 'ann' }];
   await browser.advance(0);
@@ -47,7 +47,7 @@ test('only a change since the answer stands out, and no address is offered while
 /** Opens Upcoming with these entries. */
 async function show(entries) {
   const { browser, tab } = await open(true);
-  const opening = (await tab.load('upcoming/view.js')).upcomingView();
+  const opening = (await tab.load('features/upcoming/view.js')).upcomingView();
   await browser.advance(0);
   await Promise.all(browser.requests.splice(0).map(each => each.answer({ entries })));
   const { element } = await opening;
@@ -87,7 +87,7 @@ test('only organizers get a menu for a date, with what its state allows', async 
 
 test('an open list follows a cancellation, outlasts a failed reload, and stops reloading at its end', async () => {
   const { browser, tab } = await open(true);
-  const opening = (await tab.load('upcoming/view.js')).upcomingView();
+  const opening = (await tab.load('features/upcoming/view.js')).upcomingView();
   await browser.advance(0);
   await Promise.all(browser.requests.splice(0).map(each => each.answer({ entries: [ENTRY] })));
   const { element, end } = await opening;

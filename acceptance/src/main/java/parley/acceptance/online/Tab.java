@@ -6,7 +6,7 @@ import java.util.Map;
 import parley.acceptance.cluster.LocalCluster;
 
 /**
- * The stream of a visible browser tab, as {@code net.js} and {@code inbox.js} hold it. It is
+ * The stream of a visible browser tab, as {@code transport/call.js} and {@code store/inbox.js} hold it. It is
  * complete when it has an inbox count, which it may keep from its previous connection.
  *
  * <p>Any host but the one that served the page is another origin, so the browser first sends a CORS

@@ -300,7 +300,7 @@ interface Browsers extends Scenario {
   @Test
   default void viewsLoadOnDemandAndOpenAfterTheHostOfThePageIsGone() {
     String hasSettings =
-        "return performance.getEntries().some(one => one.name.endsWith('/preferences/view.js'))";
+        "return performance.getEntries().some(one => one.name.endsWith('/features/settings/view.js'))";
     String own = hosts().web(1).toString();
     try (Reader visitor = Reader.open(Browser.FULL, hosts().web(1), PATIENCE)) {
       visitor.await("main h1");
@@ -459,7 +459,7 @@ interface Browsers extends Scenario {
       // A view whose answer comes just after the page was left asks for another stream.
       wanderer.runAsync(
           """
-          const { watch } = await import('/net.js');
+          const { watch } = await import('/transport/call.js');
           const late = () => watch('/v1/users/wanderer/home/events', {}, { event() {}, lost() {} });
           addEventListener('pagehide', () => setTimeout(late), { once: true });
           """);
@@ -599,7 +599,7 @@ interface Browsers extends Scenario {
 
       String likes =
           """
-          const { call } = await import('/net.js');
+          const { call } = await import('/transport/call.js');
           const { posts } = await call('GET', '/v1/users/poet/posts?viewer=fan');
           return posts[0].likeCount + ' ' + posts[0].viewerReactions;
           """;
@@ -619,7 +619,7 @@ interface Browsers extends Scenario {
       phone.signIn("owner");
       phone.runAsync(
           """
-          const { call } = await import('/net.js');
+          const { call } = await import('/transport/call.js');
           const { posts } = await call('GET', '/v1/users/owner/posts');
           await call('PUT', `/v1/users/guest/reactions/like/${posts[0].index}`);
           """);
@@ -655,7 +655,7 @@ interface Browsers extends Scenario {
       reader.awaitRead(List.of("fresh rolls"));
       reader.runAsync(
           """
-          const { call } = await import('/net.js');
+          const { call } = await import('/transport/call.js');
           const post = document.querySelector('main [data-post]').dataset.post;
           await call('PUT', `/v1/users/eater/reactions/like/${post}`);
           """);
@@ -675,7 +675,7 @@ interface Browsers extends Scenario {
       assertThat(
               reader.runAsync(
                   """
-                  const { linksIn } = await import('/links.js');
+                  const { linksIn } = await import('/widgets/links.js');
                   const isUser = name => ['anna-', 'tom.'].includes(name) || /^\\w+([.-]\\w+)*$/.test(name);
                   const userOf = name => {
                     const local = name.replace(/@parley\\.test(:8055)?$/i, '');
@@ -691,7 +691,7 @@ interface Browsers extends Scenario {
       assertThat(
               reader.runAsync(
                   """
-                  const { linked } = await import('/links.js');
+                  const { linked } = await import('/widgets/links.js');
                   const text = `@Bob, @nobody, @bob@elsewhere.example, @bob@${location.host}.`;
                   const links = linked(text, ['bob']).filter(part => part.href);
                   return links.map(link => link.getAttribute('href') + ' ' + link.textContent);
@@ -757,7 +757,7 @@ window.fetch = async (address, options) => {
       assertThat(
               reader.runAsync(
 """
-const { parseQuery } = await import('/full-text/query.js');
+const { parseQuery } = await import('/base/search-query.js');
 // The browser may know a newer Unicode, with further capital letters.
 return arguments[0]
   .filter(([query, terms]) => parseQuery(query).terms.join('|') !== terms.toUpperCase())
@@ -780,7 +780,7 @@ return arguments[0]
       assertThat(
               reader.runAsync(
                   """
-                  const { avatar } = await import('/people.js');
+                  const { avatar } = await import('/widgets/person.js');
                   const colours = async name => {
                     const letter = document.body.appendChild(avatar(name));
                     const onPage = getComputedStyle(letter).backgroundColor;
@@ -808,8 +808,8 @@ return arguments[0]
       assertThat(
               reader.runAsync(
                   """
-                  const { Feed } = await import('/feed.js');
-                  const { postElement } = await import('/post/post.js');
+                  const { Feed } = await import('/widgets/feed.js');
+                  const { postElement } = await import('/features/post/post.js');
                   const post = index =>
                       ({ index, author: 'a', text: String(index), createTime: new Date(index * 6e4).toISOString() });
                   const shown = feed => [...feed.element.querySelectorAll('.text, .line')]

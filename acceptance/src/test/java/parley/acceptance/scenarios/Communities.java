@@ -160,7 +160,7 @@ return performance.getEntriesByType('resource')
     dora.runAsync(
         """
         const body = { people: ['carol'], text: arguments[0], requestId: '1' };
-        await (await import('/net.js')).call('POST', '/v1/users/dora/messages', { body });
+        await (await import('/transport/call.js')).call('POST', '/v1/users/dora/messages', { body });
         """,
         ANSWER);
 

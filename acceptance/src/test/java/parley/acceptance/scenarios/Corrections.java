@@ -23,7 +23,7 @@ interface Corrections extends Operated {
         }
         return answer;
       };
-      await (await import('/net.js')).cluster();
+      await (await import('/transport/call.js')).cluster();
       """;
 
   @Test

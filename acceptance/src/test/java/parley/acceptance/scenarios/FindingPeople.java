@@ -11,8 +11,8 @@ import org.openqa.selenium.Keys;
 interface FindingPeople extends Operated {
   String SCHOOL =
       """
-      const { call } = await import('/net.js');
-      const { signIn } = await import('/entrance/credentials.js');
+      const { call } = await import('/transport/call.js');
+      const { signIn } = await import('/features/entrance/credentials.js');
       const password = 'a good password', post = (path, body) => call('POST', path, { body });
       const enter = async (name, displayName) => {
         await post('/v1/users', { name, password }).catch(error => error.unsure || Promise.reject(error));

@@ -48,7 +48,7 @@ class LiveWebUiIT implements Operated {
       Files.writeString(web.resolve("added.js"), "window.added = 'module';");
       replace("app.js", "\\A", "import './added.js';\n");
       // The content security policy has the hash of this inline script.
-      replace("startup/boot.js", "\\z", "window.booted = 'inline';\n");
+      replace("shell/boot.js", "\\z", "window.booted = 'inline';\n");
       replace("style.css", "\\z", "body { --changed: style; }\n");
       replace("index.html", "<body ", "<body data-changed=\"markup\" ");
       replace("i18n/de.json", "(?<=\"Sign in\": \")[^\"]+", "Hereinspaziert");

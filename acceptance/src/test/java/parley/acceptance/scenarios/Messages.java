@@ -16,8 +16,8 @@ interface Messages extends Scenario {
   String ENTER =
       """
       const [name, isNew] = arguments, password = 'a good password';
-      const { call } = await import('/net.js');
-      const { signIn } = await import('/entrance/credentials.js');
+      const { call } = await import('/transport/call.js');
+      const { signIn } = await import('/features/entrance/credentials.js');
       if (isNew) await call('POST', '/v1/users', { body: { name, password } }).catch(error => {
         if (!error.unsure) throw error; // an attempt whose answer came too late has taken the name
       });
@@ -90,7 +90,7 @@ interface Messages extends Scenario {
       awaitInMenu(lea, "Only max can read this.");
       lea.awaitMessages(QUESTION, "Yes");
 
-      phone.runAsync("await (await import('/net.js')).call('DELETE', '/v1/users/max');");
+      phone.runAsync("await (await import('/transport/call.js')).call('DELETE', '/v1/users/max');");
       lea.awaitMessages(QUESTION);
       lea.awaitShown("Nobody else is here any more.");
     }
@@ -110,7 +110,7 @@ interface Messages extends Scenario {
     reader.press("a drafted secret");
     reader.awaitMessages(QUESTION, "Yes", "sending");
     assertThat(reader.run(stored).toString()).contains("an unsent secret", "a drafted secret");
-    reader.runAsync("(await import('/session.js')).setSession();");
+    reader.runAsync("(await import('/transport/session.js')).setSession();");
     assertThat(reader.run(stored).toString()).doesNotContain("secret", "private", QUESTION);
     reader.setOffline(false);
   }

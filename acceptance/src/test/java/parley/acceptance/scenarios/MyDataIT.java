@@ -24,13 +24,13 @@ import parley.acceptance.cluster.RealHosts;
 class MyDataIT {
   private static final String CREATE_USERS =
       """
-      const { call } = await import('/net.js');
+      const { call } = await import('/transport/call.js');
       for (const name of arguments[0]) await call('POST', '/v1/users', { body: { name, displayName: `Dr. ${name}` } });
       """;
 
   private static final String RELATE =
       """
-      const { call } = await import('/net.js');
+      const { call } = await import('/transport/call.js');
       for (const path of ['followees/bob', 'followees/gone', 'followees/twin', 'muted/-loud', 'blocked/troll']) {
         await call('PUT', `/v1/users/ann/${path}`);
       }

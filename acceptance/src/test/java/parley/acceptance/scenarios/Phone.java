@@ -89,7 +89,7 @@ final class Phone implements AutoCloseable {
 
   /** Changes the view, as a link does. */
   Phone open(String path) {
-    assertThat(reader.runAsync("(await import('/session.js')).tell('open', arguments[0])", path))
+    assertThat(reader.runAsync("(await import('/transport/session.js')).tell('open', arguments[0])", path))
         .isNull();
     return this;
   }
@@ -198,7 +198,7 @@ final class Phone implements AutoCloseable {
         reader.runAsync(
             """
             const [method, path, json] = arguments;
-            return (await import('/net.js')).call(method, path, { body: JSON.parse(json) });
+            return (await import('/transport/call.js')).call(method, path, { body: JSON.parse(json) });
             """,
             method,
             path,

@@ -331,7 +331,7 @@ final class Reader implements AutoCloseable {
 
   /** Waits until the page has all its scripts, so that it no longer needs its own host. */
   void awaitModules() {
-    runAsync("await (await import('/shell/modules.js')).loadAll();");
+    runAsync("await (await import('/transport/modules.js')).loadAll();");
   }
 
   /**
@@ -536,7 +536,7 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
 
   /**
    * Runs the body of an async function in the page, which may import the page's modules. An import
-   * such as {@code import('/net.js')} gets the page's own instance, from the folder of its version.
+   * such as {@code import('/transport/call.js')} gets the page's own instance, from the folder of its version.
    */
   Object runAsync(String script, Object... arguments) {
     return page()

@@ -77,7 +77,7 @@ interface Ringing extends Operated {
     FakePhone.Ring first = ring(pupil, phone, "This device will ring from now on.");
     assertThat(pupil.run("return localStorage.subscribed")).isEqualTo(first.serverKey());
     String alerts =
-        "return (await (await import('/net.js')).call('GET',"
+        "return (await (await import('/transport/call.js')).call('GET',"
             + " '/v1/users/pupil/push')).alerts.join()";
     assertThat(pupil.runAsync(alerts).toString()).contains("favourite,reblog", "no_group_joined");
     pupil.fill("[name=push-reactions]", " ");
@@ -117,7 +117,7 @@ interface Ringing extends Operated {
     pupil.awaitShown(ON);
     String status =
         """
-        const { call } = await import('/net.js');
+        const { call } = await import('/transport/call.js');
         return call('GET', '/v1/users/pupil/push').then(() => 'subscribed', error => error.code);
         """;
     assertThat(pupil.runAsync(status)).isEqualTo("subscribed");

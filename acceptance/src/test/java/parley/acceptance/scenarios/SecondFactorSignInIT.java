@@ -124,7 +124,7 @@ class SecondFactorSignInIT extends SingleHost {
             .runAsync(
                 """
                 window.view = document.querySelector('main > *');
-                (await import('/entrance/confirm-identity.js')).confirmIdentity().then(yes => window.confirmed = yes);
+                (await import('/features/entrance/confirm-identity.js')).confirmIdentity().then(yes => window.confirmed = yes);
                 """);
     assertThat(failure).isNull();
 
@@ -147,9 +147,9 @@ class SecondFactorSignInIT extends SingleHost {
             .reader()
             .runAsync(
                 """
-                const passkey = await (await import('/entrance/webauthn.js')).createPasskey(arguments[1]);
+                const passkey = await (await import('/features/entrance/webauthn.js')).createPasskey(arguments[1]);
                 const body = { passkey, label: 'key' };
-                return (await (await import('/net.js')).call('POST', arguments[0], { body })).enabled;
+                return (await (await import('/transport/call.js')).call('POST', arguments[0], { body })).enabled;
                 """,
                 "/v1/users/" + name + "/passkeys",
                 options);
@@ -158,7 +158,7 @@ class SecondFactorSignInIT extends SingleHost {
   }
 
   private static Phone signOut(Phone phone) {
-    assertThat(phone.reader().runAsync("await (await import('/entrance/sign-out.js')).signOut()"))
+    assertThat(phone.reader().runAsync("await (await import('/features/entrance/sign-out.js')).signOut()"))
         .isNull();
     return phone;
   }
@@ -176,7 +176,7 @@ class SecondFactorSignInIT extends SingleHost {
         phone
             .reader()
             .runAsync(
-                "return (await (await import('/net.js')).call('GET',"
+                "return (await (await import('/transport/call.js')).call('GET',"
                     + " arguments[0])).tokens.map(token => token.id)",
                 "/v1/users/" + phone.username() + "/tokens");
     return ((List<?>) ids).stream().map(String::valueOf).toList();

@@ -395,7 +395,7 @@ class WritingIT extends SingleHost {
             String.valueOf(
                     ann.reader()
                         .runAsync(
-                            "return (await import('/net.js')).call('GET', arguments[0])", list))
+                            "return (await import('/transport/call.js')).call('GET', arguments[0])", list))
                 .contains("Picture in " + place));
   }
 

@@ -67,7 +67,7 @@ public record SignInPage(Community community, Language language) {
       """;
 
   private static final String SCRIPT =
-      "<script type=\"module\" src=\"/entrance/authorize.js\"></script>";
+      "<script type=\"module\" src=\"/features/entrance/authorize.js\"></script>";
   private static final String LOGO =
       "<img class=\"logo\" src=\"%s\" alt=\"\" width=\"64\" height=\"64\">";
   private static final String SCRIPT_POLICY = "; script-src 'self'; connect-src 'self'";

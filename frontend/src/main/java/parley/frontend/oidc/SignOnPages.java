@@ -37,7 +37,7 @@ record SignOnPages(SignInPage page, Optional<AppAuthorization> app) {
       """
       <meta name="parley-token" content="%s">
       <meta name="parley-user" content="%s">
-      <script type="module" src="/sign-on/finish.js"></script>
+      <script type="module" src="/features/entrance/sign-on-finish.js"></script>
       """;
   private static final String FAILURE =
       """

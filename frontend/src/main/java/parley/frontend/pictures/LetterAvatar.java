@@ -17,7 +17,7 @@ import javax.imageio.stream.MemoryCacheImageOutputStream;
 
 /**
  * Draws avatars for users without a picture: a letter on a colour, as the page does ({@code avatar}
- * in {@code people.js}). Apps need a file, and most of them read no SVG.
+ * in {@code widgets/person.js}). Apps need a file, and most of them read no SVG.
  */
 public final class LetterAvatar {
   private static final Pattern NAME = Pattern.compile("[\\w.-]+");

@@ -9,7 +9,7 @@ public record PictureSize(int width, int height) {
 
   /**
    * The limit for the pixels of the large picture. It counts the area, not the longer side, so that
-   * a long chat stays readable. The page has the same limit ({@code upload.js}).
+   * a long chat stays readable. The page has the same limit ({@code drafts/picture-upload.js}).
    */
   private static final int LARGE = 2_048 * 2_048;
 

@@ -33,7 +33,7 @@ final class PageAssets {
   /** The main style sheet, which pages without scripts use too. */
   static final String STYLES = "style.css";
 
-  /** Lists the files for {@code offline/save.js}. */
+  /** Lists the files for {@code transport/saved-page.js}. */
   private static final String LIST = "files.json";
 
   private static final Pattern LINK =
@@ -79,7 +79,7 @@ final class PageAssets {
   }
 
   private static String boot(UnaryOperator<String> read) {
-    return "'use strict';{" + compact(read.apply("startup/boot.js")) + "}";
+    return "'use strict';{" + compact(read.apply("shell/boot.js")) + "}";
   }
 
   private void add(String path, UnaryOperator<String> read) {

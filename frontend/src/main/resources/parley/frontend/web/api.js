@@ -1,7 +1,7 @@
 /** Lists the calls of the HTTP interface, from its own description, and lets people try them. */
-import { field, form, h } from './dom.js';
-import { refuseExposedSecrets } from './net.js';
-import { token } from './session.js';
+import { field, form, h } from './widgets/dom.js';
+import { refuseExposedSecrets } from './transport/call.js';
+import { token } from './transport/session.js';
 
 const SHOWN_MAX = 200_000;
 

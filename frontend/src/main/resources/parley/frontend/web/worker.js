@@ -1,9 +1,9 @@
 /**
- * Shows what the push service brings, also while the page is closed. It has no token. `offline/save.js` registers it, and
- * `notification/push.js` hears its messages.
+ * Shows what the push service brings, also while the page is closed. It has no token. `transport/saved-page.js` registers it, and
+ * `features/push/push.js` hears its messages.
  */
 
-importScripts('/offline/fallback.js');
+importScripts('/transport/fallback.js');
 
 /** Without a logo, the host redirects to Parley's icon. */
 const ICON = '/logo.png';

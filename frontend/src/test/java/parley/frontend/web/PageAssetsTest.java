@@ -15,12 +15,12 @@ class PageAssetsTest {
   void listsTheModulesThatLoadOnDemand() {
     assertThat(ASSETS.find("files.json").orElseThrow())
         .asString(StandardCharsets.UTF_8)
-        .contains("style.css", "app.js", "group/view.js", "offline/save.js");
+        .contains("style.css", "app.js", "features/group/view.js", "transport/saved-page.js");
   }
 
   @Test
   void signUpSheetsAndTheirStylesLoadOnDemand() {
-    assertThat(ASSETS.find("sheet/sheet.css")).isPresent();
+    assertThat(ASSETS.find("features/sheet/sheet.css")).isPresent();
     assertThat(ASSETS.link(WebSources.text(PageAssets.PAGE))).doesNotContain("/sheet/");
     assertThat(WebSources.text(PageAssets.STYLES)).doesNotContain("sheet/");
   }
@@ -35,7 +35,7 @@ class PageAssetsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"index.html", "post/post.css", "group/view.js", "startup/boot.js", "i18n/ar.json"})
+      strings = {"index.html", "features/post/post.css", "features/group/view.js", "shell/boot.js", "i18n/ar.json"})
   void anyChangeIsAnotherVersion(String changed) {
     PageAssets other =
         new PageAssets(path -> WebSources.text(path) + (path.equals(changed) ? ";" : ""));
@@ -46,12 +46,12 @@ class PageAssetsTest {
   void preloadsEachImportOnceAndPostsOnlyForReaders() {
     String page = ASSETS.link(WebSources.text(PageAssets.PAGE));
     assertThat(page)
-        .containsOnlyOnce("/net.js")
-        .containsOnlyOnce("/feed.js")
-        .doesNotContain("/group/view.js");
+        .containsOnlyOnce("/transport/call.js")
+        .containsOnlyOnce("/widgets/feed.js")
+        .doesNotContain("/features/group/view.js");
     assertThat(page.replaceAll("(?s)<template.*?</template>", ""))
-        .contains(ASSETS.folder() + "net.js")
-        .doesNotContain("/feed.js");
+        .contains(ASSETS.folder() + "transport/call.js")
+        .doesNotContain("/widgets/feed.js");
   }
 
   @Test

@@ -173,17 +173,17 @@ class WebTest {
 
   @Test
   void viewsNeedTheirVersionButTheModulesOfOtherPagesDoNot() throws Exception {
-    for (String view : List.of("/entrance.js", "/cluster.js", "/shell/reading.js")) {
+    for (String view : List.of("/entrance.js", "/features/cluster/view.js", "/shell/reading.js")) {
       assertThat(caching(view)).as(view).isEqualTo("404 no-store");
     }
     for (String shared :
         List.of(
-            "/dom.js",
-            "/session.js",
-            "/storage.js",
+            "/widgets/dom.js",
+            "/transport/session.js",
+            "/base/storage.js",
             "/i18n/translate.js",
             "/i18n/message.js",
-            "/sign-on/destination.js")) {
+            "/features/entrance/destination.js")) {
       assertThat(caching(shared)).as(shared).isEqualTo("200 no-cache");
     }
   }

@@ -1,9 +1,10 @@
 /** The keyboard shortcuts. */
-import { access } from '../community.js';
-import { h, openDialog } from '../dom.js';
+import { recall } from '../base/storage.js';
 import { t } from '../i18n/translate.js';
-import { me } from '../session.js';
-import { recall } from '../storage.js';
+import { access } from '../store/community.js';
+import { me } from '../transport/session.js';
+import { openDialog } from '../widgets/dialog.js';
+import { h } from '../widgets/dom.js';
 import { go, main, openArticle, reading, shown } from './router.js';
 
 // While an input method composes a word, its keys belong to it. So no part of the page hears of them. Safari reports the

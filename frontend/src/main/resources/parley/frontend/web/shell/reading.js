@@ -1,21 +1,29 @@
 /** What the page needs around every view with posts or people. A stranger in a closed community needs none of it. */
-import '../outbox.js'; // sends what an earlier visit left unsent
-import '../compose/tray.js'; // shows what waits for its files
-import '../notification/push.js'; // keeps the subscription in line with the session
-import { drawReceipts } from '../announcement/receipts.js';
-import { drawEdits } from '../edits.js';
-import { drawPeople } from '../people.js';
-import { drawReactions } from '../reactions.js';
+import '../drafts/outbox.js'; // sends what an earlier visit left unsent
+import '../features/announcement/register.js';
+import '../features/compose/register.js';
+import '../features/compose/tray.js'; // shows what waits for its files
+import '../features/moderation/register.js';
+import '../features/pin/register.js';
+import '../features/policy/register.js';
+// A poll or a sheet stands above a quote.
+import '../features/poll/register.js';
+import '../features/push/push.js'; // keeps the subscription in line with the session
+import '../features/sheet/register.js';
 
-export { write } from '../composer.js';
-export { drawGroups } from '../group/labels.js';
-export { avatar } from '../people.js';
+import '../features/quote/register.js';
+import { unreadAnnouncements } from '../features/announcement/unread.js';
+import { me } from '../transport/session.js';
+import { icon, showing } from '../widgets/dom.js';
+import { showGroupLinks } from '../widgets/group.js';
+import { avatar } from '../widgets/person.js';
+import { part, showNumber } from './navigation.js';
+
+export { write } from '../features/compose/composer.js';
 export { landingAddress, welcome } from './welcome.js';
 
-/** Updates a view that was not in the page while follows, likes or posts changed. @param {Element} view */
-export function refresh(view) {
-  drawPeople(view);
-  drawReactions(view);
-  drawEdits(view);
-  drawReceipts(view);
+showNumber('data-unread-announcements', () => unreadAnnouncements().length);
+showGroupLinks(part('[data-my-groups]'));
+for (const face of document.querySelectorAll('[data-own-avatar]')) {
+  showing(face, me, name => (name ? avatar(name) : icon('you')));
 }

@@ -1,24 +1,35 @@
 /** Shows the view for the page's address, follows links, and restores the reader's position after the back button. */
-import { access, community, communityKnown } from '../community.js';
-import { dismiss, h, mayDiscard, openDialogs, say, soon } from '../dom.js';
-import { groupsKnown } from '../group/memberships.js';
+import { painted, soon } from '../base/async.js';
+import { hear, tell } from '../base/events.js';
+import { catchUp, observe } from '../base/follow.js';
 import { t } from '../i18n/translate.js';
-import { listen } from '../inbox.js';
-import { isCut } from '../net.js';
-import { hear, isNewcomer, me, setNewcomer, tell } from '../session.js';
-import { LoadError, load, loadAll, painted, restart } from './modules.js';
-import { drawAround, drawWaiting, useReading } from './navigation.js';
+import { access, community, communityKnown } from '../store/community.js';
+import { groupsKnown } from '../store/groups.js';
+import { listen } from '../store/inbox.js';
+import { isCut } from '../transport/hosts.js';
+import { LoadError, loadAll, onDemand, restart } from '../transport/modules.js';
+import { isNewcomer, me, setNewcomer } from '../transport/session.js';
+import { dismiss, mayDiscard, openDialogs } from '../widgets/dialog.js';
+import { h, say } from '../widgets/dom.js';
+import { hasUnsaved, whenSaved } from '../widgets/unsaved.js';
+import { showAround } from './navigation.js';
 import { isEntrance, routeOf } from './routes.js';
-import { hasUnsaved, whenSaved } from './unsaved.js';
+
+const importAccountNotice = onDemand(() => import('../features/settings/account-notice.js'));
+const importOffline = onDemand(() => import('../transport/saved-page.js'));
 
 /** @typedef {import('./routes.js').View & {address?: string, y?: number}} View */
+
+const importReading = onDemand(() => {
+  // Requests all imports at once, unless `boot.js` has done so.
+  document.head.append(/** @type {HTMLTemplateElement} */ (document.getElementById('reading-modules')).content);
+  return import('./reading.js');
+});
 
 const KEPT_VIEWS = 8;
 const RESTING_MS = 200;
 /** These views are useful without a host. */
 const OFFLINE_PATHS = ['/', '/login', '/settings'];
-/** Their views show no posts or people. */
-const ENTRANCE_MODULES = ['signIn', 'signUp', 'invitation', 'waiting', 'notices'];
 
 export const main = /** @type {HTMLElement} */ (document.querySelector('main'));
 /** @type {Map<string, View>} by address, for the back button. The last one shown is at the end */
@@ -74,10 +85,7 @@ function returnTo(top) {
 const stopReturning = () => growth?.disconnect();
 
 async function loadReading() {
-  if (!reading) {
-    reading = await load('reading');
-    useReading(reading);
-  }
+  reading ??= await importReading();
 }
 
 /**
@@ -93,7 +101,7 @@ function settingsKnown(url) {
 
 function drawAccountNotice() {
   if (community.accountChanges) {
-    load('accountNotice').then(
+    importAccountNotice().then(
       module => module.drawAccountNotice(main),
       error => say(error.message),
     );
@@ -171,12 +179,19 @@ export async function show(url, { back = false, place, top = 0 } = {}) {
         return go(reading.landingAddress(), { replace: true });
       }
       madeFor = access();
-      const [name, create] = routeOf(url, { place, go, onwaiting: drawWaiting });
-      const [module] = await Promise.all([load(name), !ENTRANCE_MODULES.includes(name) && loadReading()]);
+      const { route, parameters } = routeOf(url);
+      const [module] = await Promise.all([route.load(), !route.isPlain && loadReading()]);
       if (turn !== going) {
         return;
       }
-      view = await create(module);
+      view = /** @type {View} */ (
+        await route.create(module, {
+          ...parameters,
+          place,
+          go,
+          onwaiting: (/** @type {number} */ waiting) => showAround({ waiting }),
+        })
+      );
       await Promise.race([view.ready ?? view.feed?.ready, soon()]);
     } catch (error) {
       const retry = () =>
@@ -207,9 +222,10 @@ export async function show(url, { back = false, place, top = 0 } = {}) {
     shown.end?.();
   }
   shown = Object.assign(view, { address });
-  reading?.refresh(view.element);
   main.removeAttribute('aria-busy');
   main.replaceChildren(view.element);
+  showAround({ title: view.title });
+  catchUp(); // a kept view has missed changes, and they may move the reader's position
   // A feed that has started at a place finds it by itself. It has no `ready` then.
   returnTo(keptTop ?? (view.feed && place && !view.feed.ready ? 0 : top));
   view.element.querySelector('h1')?.focus({ preventScroll: true });
@@ -217,12 +233,10 @@ export async function show(url, { back = false, place, top = 0 } = {}) {
   drawWelcome(view);
   drawAccountNotice();
   view.shown?.();
-  drawAround(view);
-  tell('view');
   if (me()) {
     painted()
       .then(loadAll)
-      .then(() => load('offline'))
+      .then(() => importOffline())
       .then(({ savePage }) => savePage())
       .catch(error => console.info('The page is not saved for outages.', error));
   }
@@ -369,10 +383,9 @@ for (const type of ['pointerdown', 'keydown']) {
 }
 history.scrollRestoration = 'manual';
 
-/** @type {Record<string, (event: CustomEvent) => void>} */
-const listeners = {
+observe(() => community.accountChanges, drawAccountNotice);
+hear({
   open: ({ detail: address }) => go(address), // the reader has tapped a notification
-  home: () => drop('/'), // the home timeline has other posts now
   membership: ({ detail: group }) => {
     if (shown && shown.group === group && shown.address === addressOf(location)) {
       redraw();
@@ -380,20 +393,7 @@ const listeners = {
       tell('outdated');
     }
   },
-  community: drawAccountNotice,
   outdated: () => [...views.keys()].filter(address => address !== shown?.address).forEach(drop),
   redraw: ({ detail: address }) => (address ? go(address, { replace: true }) : redraw()),
-  removed: ({ detail }) => {
-    const isShown = () => location.pathname === `/@${detail.author}/${detail.index}`;
-    if (isShown()) {
-      whenSaved(main, () => {
-        if (isShown()) {
-          history.replaceState(null, '', `/@${detail.author}`);
-          show(new URL(location.href));
-        }
-      });
-    }
-  },
   stale: () => (location.pathname === '/' ? whenSaved(main, redrawHome) : redrawHome()),
-};
-hear(listeners);
+});

@@ -1,11 +1,13 @@
 /** Replaces the view when the reader signs in or out, or when their access to the community changes. */
-import { access, community } from '../community.js';
-import { say } from '../dom.js';
+import { hear, tell } from '../base/events.js';
+import { observe } from '../base/follow.js';
 import { t } from '../i18n/translate.js';
-import { hear, me, setSession, tell } from '../session.js';
+import { access, community } from '../store/community.js';
+import { me, setSession } from '../transport/session.js';
+import { say } from '../widgets/dom.js';
+import { whenSaved } from '../widgets/unsaved.js';
 import { changeReader, go, madeFor } from './router.js';
 import { DOCUMENT } from './routes.js';
-import { whenSaved } from './unsaved.js';
 
 /** Signs the reader out, because the token has expired or was revoked, or because the name has got a password. */
 function expired() {
@@ -47,5 +49,5 @@ hear({
   unproven: expired,
   login: askToSignIn,
   session: onSession,
-  community: () => madeFor && madeFor !== access() && changeReader(),
 });
+observe(access, () => madeFor && madeFor !== access() && changeReader());

@@ -1,11 +1,12 @@
 /** Chooses a new member's first view, and creates the welcome above it. */
-import { community } from '../community.js';
-import { h } from '../dom.js';
-import { groupAddress } from '../group/labels.js';
-import { isMember, myGroups } from '../group/memberships.js';
+
+import { pushSettings } from '../features/push/push.js';
 import { rich, t } from '../i18n/translate.js';
-import { pushSettings } from '../notification/push.js';
-import { token } from '../session.js';
+import { community } from '../store/community.js';
+import { isMember, myGroups } from '../store/groups.js';
+import { token } from '../transport/session.js';
+import { h } from '../widgets/dom.js';
+import { groupAddress } from '../widgets/group.js';
 
 const FIRST_RUN = '/welcome';
 

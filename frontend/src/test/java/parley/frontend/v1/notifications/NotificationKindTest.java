@@ -68,9 +68,9 @@ class NotificationKindTest {
       mode = Mode.EXCLUDE,
       names = {"KIND_UNSPECIFIED", "UNRECOGNIZED", "MESSAGE", "QUOTED"})
   void theWebUiAsksForEachKindAndWordsIt(Kind kind) throws IOException {
-    assertThat(script("notification/view.js")).containsAnyOf("'" + kind + "'", " " + kind + ":");
+    assertThat(script("features/notification/view.js")).containsAnyOf("'" + kind + "'", " " + kind + ":");
     if (NotificationKind.of(kind).is(NotificationKind.Trait.ON_REQUEST)) {
-      assertThat(script("inbox.js")).contains("'" + kind + "'");
+      assertThat(script("store/inbox.js")).contains("'" + kind + "'");
     }
   }
 

@@ -1,0 +1,139 @@
+/**
+ * Sends posts and messages once their files are ready. The outbox stores them meanwhile, so they depend on no form or view.
+ *
+ * Only the tab that began an upload can finish it, but any tab can wait for a conversion. An entry is never sent with
+ * fewer files than its author attached.
+ */
+import { changed, observe } from '../base/follow.js';
+import { t } from '../i18n/translate.js';
+import { Attachments, isConverting } from './attachments.js';
+import { amend, discard, pending, release, reserve } from './outbox.js';
+import { isExpired } from './picture-upload.js';
+
+/**
+ * @typedef {object} Entry a post or message in the outbox, with the fields of its draft
+ * @property {string} key
+ * @property {string} text
+ * @property {string[]} fileNames one for each attached file
+ * @property {Record<string, any>[]} [pictures] those that are uploaded
+ * @property {Record<string, any>[]} [documents] those that are uploaded
+ * @property {boolean} [sensitive]
+ * @property {string[]} [people] present in a message
+ * @property {string} [talk]
+ * @property {number} lease when the reservation of its tab ends
+ * @property {boolean} [isHeld] whether it must not be sent any more
+ * @property {string} [problem] why a file has failed
+ */
+
+const TICK_MS = 500;
+
+/** The files for which this tab waits, by the key of their entry. @type {Map<string, Attachments>} */
+const awaited = new Map();
+let timer = 0;
+
+/** Returns the present version of an entry, which another tab may have replaced. @param {string} key */
+export const pendingEntry = key => pending().find(entry => entry.key === key);
+
+/** Returns whether the hosts have all files of an entry. @param {Entry} entry */
+export const isUploaded = ({ pictures = [], documents = [], fileNames }) =>
+  [...pictures, ...documents].filter(file => !isExpired(file)).length === fileNames.length;
+
+/** Returns the states of an entry's files; none unless this tab waits for them. @param {Entry} entry */
+export const statesOf = entry => awaited.get(entry.key)?.states ?? [];
+
+/** Says why an entry cannot be sent; empty if it still can. @param {Entry} entry */
+export function problemOf(entry) {
+  const isLost = !awaited.has(entry.key) && !isUploaded(entry) && entry.lease < Date.now();
+  return entry.problem || (isLost ? t('An upload was interrupted or has expired. Add the file again.') : '');
+}
+
+/**
+ * Hands a post or message to the outbox. If its files are not ready, they leave their form with it.
+ *
+ * @param {Attachments} attachments
+ * @param {(fileNames?: string[]) => string} send creates the entry, and returns its key
+ * @returns {HTMLElement | null} the element that shows the entry, if it is pending
+ */
+export function handOver(attachments, send) {
+  if (!attachments.isBusy && !attachments.hasFailed) {
+    send();
+    return null;
+  }
+  const files = new Attachments();
+  files.takeFrom(attachments);
+  const key = send(files.states.map(file => file.name));
+  waitFor(key, files);
+  return document.querySelector(`[data-pending="${key}"]`);
+}
+
+/**
+ * Removes a pending or refused entry from the outbox, and gives its files to a draft.
+ *
+ * @param {Entry} entry
+ * @param {Attachments} attachments
+ */
+export function takeBack(entry, attachments) {
+  const { key, pictures, sensitive, documents } = entry;
+  const files = awaited.get(key);
+  if (files) {
+    attachments.takeFrom(files);
+  } else {
+    // The tab that waits for a conversion cancels it when the entry is gone.
+    const ready = pictures?.filter(picture => !isConverting({ picture }));
+    Object.assign(attachments, { pictures: ready, sensitive, documents });
+  }
+  discard(entry);
+}
+
+/** @param {string} key @param {Attachments} files */
+function waitFor(key, files) {
+  awaited.set(key, files);
+  files.onchange = () => {
+    const entry = pendingEntry(key);
+    if (!entry || awaited.get(key) !== files) {
+      return;
+    }
+    const uploaded = { pictures: files.pictures, documents: files.documents };
+    if (files.isBusy || files.hasFailed || entry.isHeld) {
+      amend(entry, { ...uploaded, problem: files.states.find(file => file.problem)?.problem });
+    } else {
+      release(entry, uploaded);
+    }
+  };
+  files.onchange();
+}
+
+/** Renews this tab's reservations, and takes over the conversions of tabs that are gone. */
+function tick() {
+  timer = 0;
+  for (const entry of pending()) {
+    const { key, pictures, sensitive, documents } = entry;
+    if (awaited.has(key)) {
+      reserve(entry);
+    } else if (isUploaded(entry) && reserve(entry)) {
+      waitFor(key, Object.assign(new Attachments(), { pictures, sensitive, documents }));
+    }
+  }
+  update();
+}
+
+/** Grows whenever the progress of pending entries may have changed. */
+export let drawings = 0;
+
+/** Ends the uploads that no entry needs any more, and keeps the timer running while an entry is pending. */
+function update() {
+  for (const [key, files] of awaited) {
+    if (!pendingEntry(key)) {
+      awaited.delete(key);
+      Object.assign(files, { pictures: [], documents: [] });
+    }
+  }
+  if (!timer && pending().length) {
+    timer = setTimeout(tick, TICK_MS);
+  }
+  drawings++;
+  changed();
+}
+
+observe(pending, update);
+timer = setTimeout(tick);

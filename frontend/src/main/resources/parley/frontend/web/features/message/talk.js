@@ -1,0 +1,309 @@
+/** Shows one talk: its people, its messages with the oldest on top, and the form below them. */
+import { inTurn } from '../../base/async.js';
+import { hear, onDocument, tell } from '../../base/events.js';
+import { discard, unsentMessages } from '../../drafts/outbox.js';
+import { rich, t } from '../../i18n/translate.js';
+import { community, refreshCommunity } from '../../store/community.js';
+import { introduce } from '../../store/people.js';
+import { call, path, query, unlessGone } from '../../transport/call.js';
+import { me } from '../../transport/session.js';
+import { ask } from '../../widgets/dialog.js';
+import { h, icon, say } from '../../widgets/dom.js';
+import { actionMenu, menuItem } from '../../widgets/menu.js';
+import { nameLink, userLink } from '../../widgets/person.js';
+import { reportSomeoneButton } from '../moderation/dialogs.js';
+import { dropDraft, messageForm, readersWords } from './form.js';
+import { isAtEnd, MessageLog, toEnd } from './log.js';
+import { facesOf, othersOf, unsentMessageList } from './message.js';
+import { readOnlyReason, ruleReason } from './rules.js';
+
+const PAGE = 50;
+
+async function load(talk, parameters, patience) {
+  const address = path`/v1/users/${me()}/talks/${talk}` + query({ pageSize: PAGE, ...parameters });
+  const page = await call('GET', address, { patience });
+  await introduce([...page.talk.people, ...page.messages.map(message => message.author)]);
+  return page;
+}
+
+async function hide(talk, go) {
+  await call('POST', path`/v1/users/${me()}/talks/${talk}/hide`, { body: {} });
+  go('/messages');
+  say(t('The conversation is hidden until its next message.'));
+}
+
+/** Asks whether the reader wants to leave a talk, and leaves it. */
+async function leave(talk) {
+  const effect = h(
+    'p',
+    {},
+    t('You won’t see it any more, not even what you wrote. The others will see that you left.'),
+  );
+  const hasLeft = await ask(t('Leave this conversation?'), [effect], t('Leave'), () =>
+    unlessGone(call('DELETE', path`/v1/users/${me()}/talks/${talk}`)),
+  );
+  if (hasLeft) {
+    tell('message', { kind: 'LEFT', talk, author: me() });
+  }
+}
+
+/** Creates the lines about people who are missing. */
+function remarksOn({ id, people, hiddenPeople, readOnly }, deleted) {
+  const remark = (...words) => h('p', { class: 'happened' }, ...words);
+  const offer = h('button', { class: 'link', onclick: () => leave(id) }, t('Leave'));
+  return [
+    ...[...deleted].map(name => remark(rich('{user}’s account was deleted', { user: name }))),
+    hiddenPeople > 0 &&
+      remark(
+        t(
+          '{count, plural, one {This conversation has # person whom you don’t see.} other {This conversation has # people whom you don’t see.}}',
+          { count: hiddenPeople },
+        ),
+        ' ',
+        !people.length && [t('You can’t write here.'), ' '],
+        offer,
+        ' ',
+        reportSomeoneButton(),
+      ),
+    !people.length &&
+      !hiddenPeople &&
+      remark(t('Nobody else is here any more. You can read, but not write.'), ' ', offer),
+    readOnly &&
+      people.length > 0 &&
+      remark(h('span', { 'data-message-rule': ruleReason() }, readOnlyReason()), ' ', t('You can’t write here.')),
+  ].filter(Boolean);
+}
+
+/** Returns whether a new message names other people than the page knows. */
+function namesOthers(message, { people }) {
+  const named = new Set([message.author, ...message.people]);
+  return named.size !== people.length + 1 || people.some(name => !named.has(name));
+}
+
+/** The view of the talk that has the message at this index. `go` shows another view. */
+export async function talkView(index, go) {
+  let isStale = false; // something may have happened that the view does not show
+  const missed = () => (isStale = true);
+  const endWaiting = hear({ message: missed, deletedUser: missed, listening: missed });
+  const first = await load(index).finally(endWaiting);
+  const { id } = first.talk;
+  const deleted = new Set();
+  let talk = first.talk;
+  let readIndex = Number(talk.readIndex);
+  let wasShown = false;
+  let isClosed = false;
+  let messageRule = community.messages;
+
+  const log = new MessageLog(async parameters => {
+    const page = await load(id, parameters, Infinity);
+    log.steadily(() => drawDeleted(page));
+    return page;
+  });
+  const faces = h('span', { class: 'large-only' });
+  const heading = h('h1', { tabindex: '-1' });
+  const remarks = h('div');
+  const readers = h('p');
+  const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
+  const form = messageForm({
+    talk: id,
+    destination: () => ({ talk: id, people: talk.people, after: log.newestIndex }),
+    done: toEnd,
+  });
+  const unsent = unsentMessageList(entry => entry.talk === id, form.edit);
+  const write = () => form.elements.text.focus({ preventScroll: true });
+  const footer = h('footer', {}, h('div', { class: 'fresh' }, fresh), form);
+  const element = h(
+    'div',
+    { class: 'talk', 'data-talk': id },
+    h(
+      'header',
+      {},
+      h(
+        'a',
+        { href: '/messages', class: 'back', 'aria-label': t('All messages'), title: t('All messages') },
+        icon('previous'),
+      ),
+      faces,
+      heading,
+      h('button', { class: 'skip', onclick: write }, t('Skip to writing')),
+      actionMenu(
+        menuItem('hide', 'remove', t('Hide conversation'), () => hide(id, go).catch(error => say(error.message))),
+        menuItem('leave', 'close', t('Leave conversation'), () => leave(id), { class: 'danger' }),
+        readers,
+      ),
+    ),
+    h('div', { class: 'messages' }, log.element, remarks, unsent),
+    footer,
+  );
+
+  function drawDeleted({ deletedPeople }) {
+    deletedPeople.forEach(name => deleted.add(name));
+    remarks.replaceChildren(...remarksOn(talk, deleted));
+  }
+
+  function drawPeople(page) {
+    if (!heading.hasChildNodes() || String(othersOf(talk, String)) !== String(othersOf(page.talk, String))) {
+      heading.replaceChildren(
+        ...rich('<hidden>Conversation: </hidden>{people}', {
+          hidden: parts => h('span', { class: 'unseen' }, parts),
+          people: othersOf(page.talk, page.talk.people.length === 1 ? name => nameLink(name) : userLink),
+        }),
+      );
+      faces.replaceChildren(facesOf(page.talk));
+    }
+    talk = page.talk;
+    form.hidden = !talk.people.length || (Boolean(talk.readOnly) && !form.hasDraft());
+    form.drawReaders(talk);
+    readers.replaceChildren(...(talk.people.length ? readersWords(talk) : []));
+    drawDeleted(page);
+  }
+
+  /** Reads the newest messages again, and the people. */
+  const refresh = inTurn(async () => {
+    isStale = false;
+    const known = log.indexes;
+    try {
+      const page = await load(id, {}, Infinity);
+      log.steadily(() => {
+        log.renew(page, known);
+        drawPeople(page);
+      });
+      markRead();
+    } catch (error) {
+      error.status === 404 ? close() : say(error.message);
+    }
+  });
+  const changed = () => (element.isConnected ? refresh() : missed());
+
+  /** Tells the cluster that the reader has seen all messages, if that is so. Otherwise shows how many wait below. */
+  async function markRead() {
+    if (!element.isConnected || document.hidden) {
+      return;
+    }
+    const number = isAtEnd() ? 0 : log.countUnread(readIndex);
+    const words = t('{count, plural, one {# new message} other {# new messages}}', { count: number });
+    fresh.textContent = `↓ ${words}`;
+    fresh.dataset.newPosts = number;
+    fresh.hidden = !number;
+    if (isAtEnd() && log.countUnread(readIndex)) {
+      const before = readIndex;
+      readIndex = log.newestIndex;
+      await call('PUT', path`/v1/users/${me()}/home/read`, {
+        body: { talk: id, talkIndex: String(readIndex) },
+        patience: Infinity,
+      }).catch(() => (readIndex = before)); // the next message or scrolling tries again
+    }
+  }
+
+  function reveal() {
+    log.lastArticle?.focus({ preventScroll: true });
+    toEnd();
+  }
+
+  /** Takes away all of a talk that the reader has left, here or on another device. */
+  function close() {
+    dropDraft(id);
+    unsentMessages()
+      .filter(entry => entry.talk === id)
+      .forEach(discard);
+    isClosed = true;
+    element.replaceChildren();
+    if (element.isConnected) {
+      element.remove();
+      say(t('You left the conversation'));
+      go('/messages', { replace: true });
+    }
+  }
+
+  function receive({ detail: message }) {
+    if (message.talk !== id) {
+      return;
+    } else if (message.kind === 'LEFT' && message.author === me()) {
+      return close();
+    }
+    log.steadily(() => (message.kind === 'DELETED' ? log.remove(message.index) : log.add([message])));
+    markRead();
+    if (message.kind === 'LEFT' || (message.kind === 'TEXT' && namesOthers(message, talk))) {
+      changed();
+    }
+  }
+
+  function forget({ detail: name }) {
+    log.steadily(() => log.removeAllBy(name));
+    if (talk.people.includes(name)) {
+      changed();
+    }
+  }
+
+  /** Shows the first unread message if it is not on the screen together with the newest one. */
+  function arrive() {
+    toEnd();
+    if (log.line.isConnected) {
+      log.line.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+    }
+    if (location.hash === '#write') {
+      history.replaceState(null, '', location.pathname);
+      write();
+    }
+  }
+
+  // A form that grows must not cover the newest message.
+  let footerHeight;
+  const growth = new ResizeObserver(() => {
+    const height = footer.offsetHeight;
+    if (footerHeight && height > footerHeight) {
+      scrollBy({ top: height - footerHeight, behavior: 'instant' });
+    }
+    footerHeight = height;
+  });
+  growth.observe(footer);
+  form.addEventListener('keydown', event => event.key === 'Escape' && reveal());
+
+  const drawUnsent = () => log.steadily(unsent.draw);
+  const endHearing = hear({
+    message: receive,
+    deletedUser: forget,
+    listening: changed,
+    refused: changed,
+    community: () => {
+      if (messageRule !== community.messages) {
+        messageRule = community.messages;
+        changed();
+      }
+    },
+    outbox: drawUnsent,
+    connection: drawUnsent,
+  });
+  const endWatching = onDocument(['scroll', 'visibilitychange'], markRead);
+  log.renew(first, []);
+  log.drawLineBehind(readIndex);
+  drawPeople(first);
+  if (talk.readOnly) {
+    refreshCommunity(); // its setting is the reason
+  }
+  return {
+    title: t('Conversation'), // browsers keep titles in their history, so it names nobody
+    id,
+    element,
+    keys: { r: write, '.': reveal },
+    shown: () => {
+      if (isClosed) {
+        return tell('redraw');
+      } else if (!wasShown) {
+        wasShown = true;
+        arrive();
+      }
+      form.resume();
+      markRead();
+      if (isStale) {
+        refresh();
+      }
+    },
+    end: () => {
+      endHearing();
+      endWatching();
+      growth.disconnect();
+      log.end();
+    },
+  };
+}

@@ -1,0 +1,298 @@
+/** The list of the reader's talks, and the view for a new message. People read "conversation" for a talk. */
+import { inTurn } from '../../base/async.js';
+import { hear } from '../../base/events.js';
+import { rich, t } from '../../i18n/translate.js';
+import { introduce } from '../../store/people.js';
+import { call, path, query } from '../../transport/call.js';
+import { me, token } from '../../transport/session.js';
+import { h, icon, say, timeOf } from '../../widgets/dom.js';
+import { nameLabel, nameParts } from '../../widgets/person.js';
+import { mediaName } from '../../widgets/pictures.js';
+import { Recipients } from '../completion/recipients.js';
+import { loadRuleNotice } from '../retention/notice.js';
+import { messageForm } from './form.js';
+import { addressTo, facesOf, othersOf, unsentMessageList } from './message.js';
+import { messageRuleNotice, messagesAreOff } from './rules.js';
+import { talkView } from './talk.js';
+import { shortTitle } from './title.js';
+
+const PAGE = 50;
+/** The width from which messages.css has room for two panes. */
+const WIDE = '(min-width: 79rem)';
+
+const talksAddress = () => path`/v1/users/${me()}/talks`;
+
+/** The view at `/messages`, and at the addresses below it. `part` is a talk, or `new`. `go` shows another view. */
+export function messagesView({ part, to = '', go }) {
+  if (!token()) {
+    return passwordView();
+  }
+  return !part ? listView(go) : part === 'new' ? newView(namesIn(to), go) : talkWithList(part, go);
+}
+
+/**
+ * Creates the view of a talk. Only a wide window loads the list beside it.
+ *
+ * @param {string} index
+ * @param {Function} go
+ */
+async function talkWithList(index, go) {
+  const talk = await talkView(index, go);
+  if (!matchMedia(WIDE).matches) {
+    return talk;
+  }
+  const list = listView(go, talk.id);
+  talk.element.append(list.element);
+  return {
+    ...talk,
+    ready: list.ready,
+    shown: () => [talk, list].forEach(view => view.shown()),
+    end: () => [talk, list].forEach(view => view.end()),
+  };
+}
+
+/** Returns the others whom a text such as "@bob, carol" names, each once. */
+function namesIn(text) {
+  const names = text.match(/[^\s,;\u060C\u061B@\uFF20]+/g) ?? [];
+  const byLetters = new Map(names.map(name => [name.toLowerCase(), name]));
+  byLetters.delete(me().toLowerCase());
+  return [...byLetters.values()];
+}
+
+function passwordView() {
+  return {
+    title: t('Messages'),
+    element: h(
+      'div',
+      {},
+      h('h1', { tabindex: '-1' }, t('Messages')),
+      h(
+        'p',
+        { class: 'notice' },
+        rich(
+          'Messages need a password, because anybody can use the name {name} now. Ask an administrator for a link that sets one.',
+          { name: me() },
+        ),
+      ),
+    ),
+  };
+}
+
+// ------------------------------------------------------------ the list
+
+function firstWords({ people, lastMessage: last }) {
+  if (!last) {
+    return t('No messages');
+  }
+  const files = last.documents?.[0]?.name ?? (last.pictures.length ? mediaName(last.pictures) : '');
+  const text = h('span', { dir: 'auto' }, last.warning || last.text || files);
+  if (last.author === me()) {
+    return rich('You: {text}', { text });
+  }
+  return people.join() === last.author ? text : rich('{user}: {text}', { user: nameLabel(last.author), text });
+}
+
+function talkRow(talk) {
+  const { id, people, hiddenPeople, unread, lastMessage } = talk;
+  const href = `/messages/${id}`;
+  const isPair = people.length === 1 && !hiddenPeople;
+  return h(
+    'article',
+    { class: unread ? 'talk-row unread' : 'talk-row', 'data-talk': id, 'data-opens': href, tabindex: '-1' },
+    facesOf(talk),
+    h(
+      'header',
+      {},
+      isPair
+        ? h('a', { href, class: 'person-link' }, nameParts(people[0]))
+        : h('a', { href, class: 'others' }, people.length > 1 ? shortTitle(talk) : othersOf(talk)),
+      unread && h('span', { class: 'tag' }, t('New')),
+      lastMessage?.createTime && timeOf(lastMessage.createTime),
+    ),
+    h('p', {}, firstWords(talk)),
+  );
+}
+
+/** Loads the talks with the newest messages, at least so many if the reader has them. */
+async function loadTalks(number) {
+  const talks = new Map(); // a talk may move while its page is on the way
+  let pageToken;
+  do {
+    const page = await call('GET', talksAddress() + query({ pageSize: PAGE, pageToken }), { patience: Infinity });
+    page.talks.forEach(talk => talks.set(talk.id, talk));
+    pageToken = page.nextPageToken;
+  } while (pageToken && talks.size < number);
+  await introduce([...talks.values()].flatMap(talk => talk.people));
+  return { talks: [...talks.values()], hasMore: Boolean(pageToken) };
+}
+
+/** @param {Function} go @param {string} [current] the talk beside which the list stands */
+function listView(go, current) {
+  const list = h('div', { class: 'list' }, h('div', { class: 'gap' }, t('Loading…')));
+  const more = h('button', { 'data-action': 'more', hidden: true, onclick: showMore }, t('Show more'));
+  const unsent = unsentMessageList(() => true);
+  let wanted = PAGE;
+  let rows = new Map(); // by all that they show, so that a row stays in the page until its talk changes
+
+  const refresh = inTurn(async () => {
+    try {
+      const { talks, hasMore } = await loadTalks(wanted);
+      draw(talks);
+      more.hidden = !hasMore;
+    } catch (error) {
+      list.replaceChildren(h('div', { class: 'nothing sentence' }, error.message));
+    }
+  });
+
+  function draw(talks) {
+    const focused = document.activeElement.closest('.talk-row');
+    rows = new Map(
+      talks.map(talk => [JSON.stringify(talk), talk]).map(([key, talk]) => [key, rows.get(key) ?? talkRow(talk)]),
+    );
+    const shown = [...rows.values()];
+    shown.find(row => row.dataset.talk === current)?.setAttribute('aria-current', 'true');
+    [...list.children].filter(row => !shown.includes(row)).forEach(row => row.remove());
+    shown.forEach((row, i) => list.children[i] === row || list.insertBefore(row, list.children[i] ?? null));
+    if (!shown.length) {
+      const words = messagesAreOff() ? t('No messages') : t('No messages yet. Write to one person, or to a few.');
+      list.append(h('div', { class: 'nothing' }, words));
+    }
+    if (focused && !focused.contains(document.activeElement)) {
+      shown.find(row => row.dataset.talk === focused.dataset.talk)?.focus({ preventScroll: true });
+    }
+  }
+
+  async function showMore() {
+    const number = rows.size;
+    wanted = number + PAGE;
+    await refresh();
+    list.children[number]?.focus();
+  }
+
+  const begin = h(
+    'a',
+    { class: 'button primary', href: addressTo([]), 'aria-keyshortcuts': 'm' },
+    icon('write'),
+    t('New message'),
+  );
+  const rule = messageRuleNotice(isOff => (begin.hidden = isOff));
+  const element = current
+    ? h('nav', { class: 'talks', 'aria-label': t('All messages') }, h('header', {}, begin), list, more)
+    : h(
+        'div',
+        { class: 'talks' },
+        h('header', {}, h('h1', { tabindex: '-1' }, t('Messages')), begin),
+        rule,
+        unsent,
+        list,
+        more,
+        loadRuleNotice(),
+      );
+  let isStale = false;
+  const changed = () => (element.isConnected ? refresh() : (isStale = true));
+  const ready = refresh();
+  return {
+    title: t('Messages'),
+    element,
+    ready,
+    keys: { m: () => go(addressTo([])) },
+    shown: () => {
+      if (isStale) {
+        isStale = false;
+        refresh();
+      }
+    },
+    end: hear({
+      message: changed,
+      deletedUser: changed,
+      inbox: changed,
+      community: rule.draw,
+      listening: changed,
+      outbox: unsent.draw,
+      connection: unsent.draw,
+    }),
+  };
+}
+
+// ------------------------------------------------------------ a new message
+
+/** Returns the reader's talk with exactly these people; nothing if there is none, or no answer. */
+async function talkWith(people) {
+  const parameters = new URLSearchParams(people.map(name => ['people', name]));
+  const answer = people.length > 0 && (await call('GET', `${talksAddress()}?${parameters}`).catch(() => {}));
+  return answer?.talks?.[0];
+}
+
+async function newView(people, go) {
+  const known = await talkWith(people);
+  if (known) {
+    return { title: t('Messages'), element: h('div'), shown: () => go(`/messages/${known.id}`, { replace: true }) };
+  }
+  const earlier = h('p', { class: 'muted', role: 'status' });
+  let named;
+  const addressees = new Recipients(async names => {
+    named = names;
+    form.drawReaders({ people: names });
+    earlier.replaceChildren();
+    const talk = await talkWith(names);
+    if (talk && named === names) {
+      const link = parts => h('a', { href: `/messages/${talk.id}` }, parts);
+      earlier.append(...rich('This continues <link>your earlier conversation</link>.', { link }));
+    }
+  });
+  const form = messageForm({
+    talk: 'new',
+    destination: async () => {
+      const people = await addressees.accepted();
+      return people && { people };
+    },
+  });
+  const unsent = unsentMessageList(
+    entry => !entry.talk,
+    async entry => {
+      if (await form.edit(entry)) {
+        addressees.names = entry.people;
+        rule.draw();
+      }
+    },
+  );
+  addressees.input.addEventListener('keydown', event => {
+    if (event.key === 'Enter' && !event.defaultPrevented) {
+      event.preventDefault(); // otherwise the text would get this key
+      form.elements.text.focus();
+    }
+  });
+  form.drawReaders({ people: [] });
+  addressees.names = people;
+  const rule = messageRuleNotice(isOff => (addressees.element.hidden = form.hidden = isOff && !form.hasDraft()));
+  const element = h(
+    'div',
+    { class: 'new-talk' },
+    h('h1', { tabindex: '-1' }, t('New message')),
+    rule,
+    addressees.element,
+    form,
+    earlier,
+    unsent,
+  );
+  return {
+    title: t('New message'),
+    element,
+    shown: () => {
+      form.resume();
+      (people.length ? form.elements.text : addressees.input).focus();
+    },
+    end: hear({
+      outbox: unsent.draw,
+      connection: unsent.draw,
+      community: rule.draw,
+      begun: ({ detail: talk }) => {
+        if (element.isConnected && !form.hasDraft()) {
+          go(`/messages/${talk}#write`, { replace: true });
+        } else {
+          say(t('Message sent'));
+        }
+      },
+    }),
+  };
+}

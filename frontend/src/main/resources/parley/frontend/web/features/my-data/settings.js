@@ -1,0 +1,75 @@
+/** The settings in which the reader downloads an archive, and imports CSV files. */
+import { guessKind, readCsv, rowsOf } from '../../base/csv.js';
+import { t } from '../../i18n/translate.js';
+import { token } from '../../transport/session.js';
+import { h, say } from '../../widgets/dom.js';
+import { field, form, wrong } from '../../widgets/form.js';
+import { downloadArchive } from '../entrance/archive.js';
+import { reviewAndImport } from './dialogs.js';
+
+const KINDS = {
+  '': t('Choose…'),
+  follows: t('People you follow'),
+  lists: t('Lists'),
+  mutes: t('Muted people'),
+  blocks: t('Blocked people'),
+};
+
+/** @param {string} action @param {HTMLFormElement} element */
+function withAction(action, element) {
+  element.querySelector('button')?.setAttribute('data-action', action);
+  return element;
+}
+
+function archiveForm() {
+  if (!token()) {
+    return h('p', { class: 'muted' }, t('Your account needs a password before you can download your data.'));
+  }
+  const contents = t(
+    'Download one ZIP file with your profile, posts, messages, pictures, documents, follows and lists. It includes private conversations, so keep it safe.',
+  );
+  return withAction(
+    'export',
+    form([h('p', { class: 'muted' }, contents)], t('Download my data'), () => downloadArchive(say)),
+  );
+}
+
+function importForm() {
+  const options = Object.entries(KINDS).map(([value, label]) => h('option', { value }, label));
+  const kind = h('select', { name: 'importKind' }, options);
+  const input = h('input', { type: 'file', name: 'importFile', onchange });
+  async function onchange() {
+    const [file] = input.files;
+    kind.value = '';
+    if (file) {
+      await readCsv(file).then(
+        records => {
+          kind.value = guessKind(file.name, records) ?? '';
+        },
+        error => say(error.message),
+      );
+    }
+  }
+  async function review() {
+    if (!input.files.length) {
+      throw wrong('importFile', t('Choose a CSV file.'));
+    }
+    const records = await readCsv(input.files[0]).catch(error => Promise.reject(wrong('importFile', error.message)));
+    if (!kind.value) {
+      throw wrong('importKind', t('Choose what the file contains.'));
+    }
+    await reviewAndImport(rowsOf(records, kind.value), kind.value);
+  }
+  const hint = t(
+    'Use a file from Mastodon or from a Parley archive. You’ll see whom it matches before anything changes.',
+  );
+  const fields = [
+    field(t('Import follows, lists, mutes or blocks from a CSV file'), input, hint),
+    field(t('What does the file contain?'), kind),
+  ];
+  return withAction('import', form(fields, t('Check file'), review));
+}
+
+/** Creates the section of the settings. */
+export const dataSettings = () =>
+  h('section', { class: 'my-data' }, h('h2', {}, t('My data')), archiveForm(), importForm());

@@ -1,0 +1,201 @@
+/** Shows the poll of a post. Results change in place, so a refresh keeps the focus and the selection. */
+import { hear, tell } from '../../base/events.js';
+import { onChange } from '../../base/follow.js';
+import { exactly, formatNumber } from '../../base/text.js';
+import { locale, t } from '../../i18n/translate.js';
+import { Ballot } from '../../store/ballot.js';
+import { postAt } from '../../store/posts.js';
+import { keepFresh } from '../../store/scheduler.js';
+import { keepNewest } from '../../store/table.js';
+import { me, token } from '../../transport/session.js';
+import { h, icon, say, setText } from '../../widgets/dom.js';
+
+/** @typedef {import('../../store/ballot.js').Poll} Poll */
+
+const relativeTime = new Intl.RelativeTimeFormat(locale);
+
+const REFRESH_MS = 2_000;
+
+/** @type {Map<string, Ballot>} by index, because edits and scrolling replace a post's elements */
+const ballots = new Map();
+
+/**
+ * Keeps a poll or a sheet up to date. A quiet one needs no request of its own, because its post reloads.
+ *
+ * @param {Element} form
+ * @param {{index: string, poll: Poll, refresh: () => Promise<void>}} state
+ * @param {() => void} draw
+ */
+export function followPoll(form, state, draw) {
+  async function reload() {
+    const before = JSON.stringify(state.poll);
+    await state.refresh();
+    draw();
+    return JSON.stringify(state.poll) !== before;
+  }
+  const job = keepFresh(form, reload, { pauseMs: REFRESH_MS, after: 'nothing' });
+  onChange(
+    form,
+    () => postAt(state.index)?.poll,
+    poll => JSON.stringify(poll) === JSON.stringify(state.poll) || reload().then(job.activate),
+  );
+}
+
+/** @param {Ballot} ballot */
+function endText({ poll, isGone }) {
+  if (isGone || poll.ended) {
+    return isGone ? t('The poll is no longer available.') : t('The poll has ended.');
+  }
+  const minutes = Math.round((Date.parse(poll.endTime) - Date.now()) / 60_000);
+  const hours = Math.round(minutes / 60);
+  /** @type {[number, Intl.RelativeTimeFormatUnit]} */
+  const left = minutes < 60 ? [minutes, 'minute'] : hours < 48 ? [hours, 'hour'] : [Math.round(hours / 24), 'day'];
+  return minutes < 1
+    ? t('The poll ends soon.')
+    : t('The poll ends {inSomeTime}.', { inSomeTime: relativeTime.format(...left) });
+}
+
+/** @param {Poll} poll */
+function votersText({ voterCount = 0 }) {
+  return t('{count, plural, one {# person has voted.} other {# people have voted.}}', { count: voterCount });
+}
+
+/** @param {Ballot} ballot */
+function hintText({ hasVoted, acceptsVote, poll }) {
+  if (!acceptsVote) {
+    return hasVoted ? t('Your vote was counted.') : '';
+  }
+  if (me() && !token()) {
+    return t('Only accounts with a password can vote.');
+  }
+  return poll.multiple ? t('Choose one or more. Your vote is final.') : t('Choose one. Your vote is final.');
+}
+
+/**
+ * @param {Ballot} ballot
+ * @param {number} position
+ * @param {string} [lang]
+ */
+function optionRow(ballot, position, lang) {
+  const { multiple, options } = ballot.poll;
+  const checked = ballot.selected.includes(position);
+  const input = h('input', { type: multiple ? 'checkbox' : 'radio', name: 'choice', value: position, checked });
+  const own = h('span', { role: 'img', 'aria-label': t('Your choice'), title: t('Your choice') }, icon('check'));
+  const votes = h('small');
+  const percent = h('b');
+  const element = h(
+    'label',
+    { class: 'poll-option' },
+    input,
+    own,
+    h('bdi', { lang, translate: 'yes' }, options[position].text),
+    h('span', { class: 'poll-result' }, votes, ' ', percent),
+  );
+  function draw() {
+    const { options, voterCount, ownChoices = [] } = ballot.poll;
+    const isHidden = !ballot.showsResults;
+    const { voteCount = 0 } = options[position];
+    const share = voterCount && !isHidden ? voteCount / voterCount : 0;
+    input.hidden = input.disabled = !(ballot.acceptsVote && token());
+    own.hidden = !ownChoices.includes(position);
+    setText(votes, isHidden ? '' : t('{count, plural, one {# vote} other {# votes}}', { count: voteCount }));
+    setText(percent, isHidden ? '' : formatNumber(share, { style: 'percent' }));
+    element.style.setProperty('--share', share);
+  }
+  return { element, input, draw };
+}
+
+/**
+ * @param {Ballot} ballot
+ * @param {string} [language]
+ */
+function votingForm(ballot, language) {
+  const rows = ballot.poll.options.map((_, position) => optionRow(ballot, position, language));
+  const button = h('button', { 'data-action': 'vote' });
+  const reveal = h(
+    'button',
+    { type: 'button', class: 'link', 'data-action': 'show-results', onclick: showResults },
+    t('Show results'),
+  );
+  const hint = h('span');
+  const voters = h('span');
+  const end = h('span', { title: exactly(ballot.poll.endTime) });
+  const withheld = h('small', {}, t('The results are hidden until the end.'));
+  const problem = h('b', { class: 'problem' });
+  const summary = h('p', { tabindex: '-1' }, problem, ' ', hint, ' ', h('small', {}, voters, ' ', end), ' ', withheld);
+  let isSending = false;
+
+  function draw() {
+    const hadFocus = form.contains(document.activeElement);
+    for (const row of rows) {
+      row.draw();
+    }
+    button.hidden = !ballot.acceptsVote || Boolean(me() && !token());
+    button.setAttribute('aria-disabled', isSending); // a disabled button would lose the focus
+    setText(button, isSending ? t('Voting…') : me() ? t('verb|Vote') : t('Sign in to vote'));
+    const { failure } = ballot;
+    setText(problem, failure && !isSending ? t('Not saved: {message}', { message: failure.message }) : '');
+    setText(hint, hintText(ballot));
+    setText(voters, votersText(ballot.poll));
+    setText(end, endText(ballot));
+    reveal.hidden = ballot.showsResults || Boolean(ballot.poll.totalsHidden);
+    withheld.hidden = !ballot.poll.totalsHidden;
+    if (hadFocus && button.hidden && document.activeElement !== summary) {
+      summary.focus({ preventScroll: true });
+    }
+  }
+
+  /** @param {Event} event */
+  async function onsubmit(event) {
+    event.preventDefault();
+    if (!me()) {
+      tell('login', '');
+    } else if (!isSending) {
+      isSending = true;
+      draw();
+      await ballot.vote().catch(error => say(error.message));
+      isSending = false;
+      draw();
+    }
+  }
+
+  function showResults() {
+    ballot.wantsResults = true;
+    summary.focus({ preventScroll: true });
+    draw();
+  }
+
+  function onchange() {
+    ballot.selected = rows.flatMap(({ input }, position) => (input.checked ? [position] : []));
+  }
+
+  const form = h(
+    'form',
+    { class: 'poll', onsubmit, onchange },
+    h('fieldset', { 'aria-label': t('Poll') }, ...rows.map(row => row.element)),
+    h('div', { class: 'poll-summary' }, summary, button, reveal),
+  );
+  followPoll(form, ballot, draw);
+  draw();
+  return form;
+}
+
+/**
+ * Creates the poll of a post. An unsent post and a report's copy only list the options.
+ *
+ * @param {{index?: string, poll: Poll | import('./editor.js').NewPoll, language?: string, inReport?: object}} post
+ */
+export function pollOf(post) {
+  const { index, poll, language, inReport } = post;
+  if (index && 'endTime' in poll && !inReport) {
+    const ballot = ballots.get(index) ?? new Ballot(index, poll);
+    keepNewest(ballots, index, ballot, 1_000);
+    return votingForm(ballot, language);
+  }
+  const rows = poll.options.map(option =>
+    h('li', { class: 'poll-option', dir: 'auto' }, typeof option === 'string' ? option : option.text),
+  );
+  return h('ul', { class: 'poll', 'aria-label': t('Poll') }, rows);
+}
+
+hear({ session: () => ballots.clear() });

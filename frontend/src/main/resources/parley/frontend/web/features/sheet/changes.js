@@ -1,0 +1,66 @@
+/** Shows what the organizers have changed on a sign-up sheet. */
+
+import { formatNumber, moment, until } from '../../base/text.js';
+import { t } from '../../i18n/translate.js';
+import { h } from '../../widgets/dom.js';
+import { handle } from '../../widgets/person.js';
+import { timeText } from './event.js';
+
+/**
+ * @typedef {{kind: string, option?: number, revision?: number, by: string, time: string, oldText?: string,
+ *   oldPlaces?: number, oldEndTime?: string, oldEvent?: import('./event.js').SheetEvent}} Change
+ */
+
+/** Returns what has changed, and its old value if it had one. @param {Change} change @param {string} option */
+export function describe({ kind, oldText, oldPlaces, oldEndTime, oldEvent = {} }, option) {
+  switch (kind) {
+    case 'OPTION_REWORDED':
+      return [t('New wording: {option}', { option }), oldText];
+    case 'OPTION_ADDED':
+      return [t('New option: {option}', { option })];
+    case 'PLACES':
+      return [t('Number of places changed: {option}', { option }), oldPlaces && formatNumber(oldPlaces)];
+    case 'END':
+      return [t('Deadline for answers changed'), oldEndTime && until(oldEndTime)];
+    case 'TIME':
+      return [t('Time changed'), oldEvent.startTime && timeText(oldEvent.startTime, oldEvent.endTime)];
+    case 'LOCATION':
+      return [t('Location changed'), oldEvent.location];
+    case 'CANCELLED':
+      return [t('Cancelled')];
+    default:
+      return [kind === 'TEXT_REWORDED' ? t('Text changed') : t('Post edited')];
+  }
+}
+
+/** The last change of an edit names its organizer. @param {Change} change @param {{text: string}[]} options @param {Change} [next] */
+function changeRow(change, options, next) {
+  const [what, old] = describe(change, options[change.option ?? 0].text);
+  const words = old ? t('{change} (before: {old})', { change: what, old }) : what;
+  const time = h('time', { datetime: change.time }, moment(change.time));
+  const isLast = next?.time !== change.time || next.by !== change.by;
+  return h('li', {}, words, ' ', isLast && h('small', {}, handle(change.by), ' · ', time));
+}
+
+/** Shows the changes since the reader's answer, and folds the others. @param {import('../../store/sheet.js').SheetState} state */
+export function changeList(state) {
+  const element = h('div', { class: 'sheet-changes' });
+  let drawn = '';
+  function draw() {
+    const { changes = [], ownRevision = 0 } = state.poll.sheet;
+    const news = changes.filter(({ revision = 0 }) => state.held.length && revision > ownRevision);
+    const version = JSON.stringify([changes, news.length]);
+    if (version !== drawn) {
+      drawn = version;
+      const rows = (/** @type {Change[]} */ some) =>
+        h('ul', {}, ...some.map((it, i) => changeRow(it, state.poll.options, some[i + 1])));
+      const others = changes.filter(change => !news.includes(change));
+      const parts = [
+        news.length && h('div', { class: 'sheet-news' }, h('b', {}, t('Changed since your answer')), rows(news)),
+        others.length && h('details', {}, h('summary', {}, t('What has changed')), rows(others)),
+      ];
+      element.replaceChildren(...parts.filter(Boolean));
+    }
+  }
+  return { element, draw };
+}

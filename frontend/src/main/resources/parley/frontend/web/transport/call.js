@@ -1,0 +1,262 @@
+/**
+ * Calls the cluster, at any host that answers. Every call of the interface may be repeated, at any host.
+ *
+ * Requests keep the default `credentials`, although the API reads no cookie: "omit" would open a second connection.
+ */
+import { tell } from '../base/events.js';
+import { changed } from '../base/follow.js';
+import { explain } from '../i18n/errors.js';
+import { t } from '../i18n/translate.js';
+import { ANSWER_MS, hostInUse, learnHosts, leaveHost, noteAnswer, pause, SILENCE_MS } from './hosts.js';
+import { hasEnded, isExposed, token } from './session.js';
+
+/**
+ * @typedef {object} Options
+ * @property {object} [body]
+ * @property {string} [key] lets the cluster recognize a repetition
+ * @property {string} [bearer] a token to send in place of the session's
+ * @property {number} [patience] how many milliseconds the call goes on while no host answers
+ * @property {boolean} [proving] whether the call checks a password, so that status 401 does not end the session
+ * @property {boolean} [limited] whether the cluster limits how many of such things there are. Status 429 is then a
+ *   refusal, and does not mean that a host is busy
+ * @property {boolean} [inBackground] whether the page sends this write by itself, so that nobody waits for it
+ * @property {() => boolean} [isWanted] asked before each attempt. If it returns false, the call ends with an error
+ * @property {(response: any, keepAlive: () => void) => Promise<any>} [read] reads a response that is not JSON. It
+ *   may take any time while it keeps calling `keepAlive`
+ */
+
+/** The fields of requests that give access to an account or the community, as in `Secrets.java`. */
+const SECRET_FIELD = /^(password|oldPassword|newPassword|ticket|passkey|secret|code|invitation)$/;
+
+/** The member's own writes: how many are on their way, and the {@link tick} at which the last one ended. */
+export const writes = { running: 0, ended: 0 };
+
+/** @type {{token?: string, bodies: Map<string, Promise<string | undefined>>} | undefined} what `boot.js` has requested */
+const prefetch = Reflect.get(globalThis, 'parleyPrefetch');
+/** @type {Map<string, Promise<any>>} the reads that are on their way, and that an equal one may join */
+const reads = new Map();
+/** @type {WeakMap<object, number>} */
+const moments = new WeakMap();
+let clock = 0;
+
+/** Returns a number that is greater than all earlier ones. It orders what this tab learns, whatever the clocks say. */
+export const tick = () => ++clock;
+
+/**
+ * Returns the {@link tick} up to which a response surely includes all changes: the start of a read, or the end of a write.
+ *
+ * @param {object} response
+ */
+export const knownAt = response => moments.get(response) ?? tick();
+
+/** Keeps later reads from joining earlier ones, because something may have changed since those began. */
+export function forgetReads() {
+  reads.clear();
+  prefetch?.bodies.clear();
+}
+
+/**
+ * The cluster has understood a call, but refuses it. The message is translated. Code branches on `reason`, an
+ * ErrorReason of parley.proto, whose values are in `metadata`.
+ */
+export class Refused extends Error {
+  /** Whether an earlier attempt may have succeeded. */
+  unsure = false;
+
+  /** @param {number} status @param {Record<string, any>} [answer] */
+  constructor(status, { error, code, field, reason, metadata = {} } = {}) {
+    super(explain(reason, metadata) ?? (error || t('Something went wrong (status {status}).', { status })));
+    this.status = status;
+    this.code = code;
+    this.field = field?.replace(/_\w/g, (/** @type {string} */ pair) => pair[1].toUpperCase());
+    this.reason = reason;
+    this.metadata = metadata;
+  }
+
+  /** During a rolling upgrade, another host may know a call that this one does not. */
+  get needsNewerHost() {
+    return this.reason === 'UNKNOWN_FIELD' || this.reason === 'UNKNOWN_PATH';
+  }
+
+  /** @param {Response} response */
+  static async of(response) {
+    return new Refused(response.status, await response.json().catch(() => undefined));
+  }
+}
+
+/**
+ * Throws what the host would answer, before a secret leaves on a connection that exposes it.
+ *
+ * @param {string} address
+ * @param {object} [body]
+ * @param {string} [bearer]
+ */
+export function refuseExposedSecrets(address, body, bearer) {
+  if (isExposed()) {
+    const fields = [...new URLSearchParams(address.split('?')[1]), ...Object.entries(body ?? {})];
+    if (bearer || fields.some(([name, value]) => value && SECRET_FIELD.test(name))) {
+      throw new Refused(403, { reason: 'INSECURE_CONNECTION' });
+    }
+  }
+}
+
+/** Adds the session's headers. @param {Record<string, string>} more @returns {Record<string, string>} */
+export const withSession = more => ({
+  ...(token() && { Authorization: `Bearer ${token()}`, 'Parley-Features': 'groups' }),
+  ...more,
+});
+
+/** Returns a signal that aborts a download once `keepAlive` has not been called for a while. */
+function idleTimeout() {
+  const controller = new AbortController();
+  let timer = 0;
+  const keepAlive = () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => controller.abort(), SILENCE_MS);
+  };
+  keepAlive();
+  return { signal: controller.signal, keepAlive };
+}
+
+/** Makes one attempt. @param {string} base @param {string} method @param {string} address @param {Options} options */
+async function attemptAt(base, method, address, { body, key, bearer, read }) {
+  const idle = read && idleTimeout();
+  const response = await fetch(base + address, {
+    method,
+    headers: withSession({
+      ...(body && { 'Content-Type': 'application/json' }),
+      ...(bearer && { Authorization: `Bearer ${bearer}` }),
+      ...(key && { 'Idempotency-Key': key }),
+    }),
+    body: body && JSON.stringify(body),
+    // With 'no-store', Chrome repeats the CORS preflight for each call. The responses forbid caching anyway.
+    cache: base === location.origin || read ? 'no-store' : 'default',
+    signal: idle?.signal ?? AbortSignal.timeout(ANSWER_MS),
+  });
+  if (!response.ok) {
+    throw await Refused.of(response);
+  }
+  return idle ? read(response, idle.keepAlive) : response.json();
+}
+
+/** Returns whether every host would refuse likewise. @param {Refused} refused @param {Options} options */
+const isFinal = ({ status, needsNewerHost }, { limited }) =>
+  (status !== 429 || limited) && (status < 500 || status === 501) && !needsNewerHost;
+
+/** Tries one host after the other. @param {string} method @param {string} address @param {Options} options */
+async function send(method, address, options) {
+  const { patience = 30_000, proving, isWanted = () => true } = options;
+  const end = Date.now() + patience;
+  for (let attempt = 0; ; attempt++) {
+    if (!isWanted()) {
+      throw new Error('The call is no longer wanted.');
+    }
+    const base = hostInUse();
+    const used = token();
+    try {
+      const early = attempt === 0 && prefetch?.token === used && prefetch?.bodies.get(address);
+      const json = early && (await early);
+      const answer = json ? JSON.parse(json) : await attemptAt(base, method, address, options);
+      noteAnswer();
+      return answer;
+    } catch (error) {
+      if (error instanceof Refused && isFinal(error, options)) {
+        error.unsure = attempt > 0;
+        if (error.status === 401 && !proving && (await hasEnded(used))) {
+          tell('unproven');
+        } else if (error.status === 403) {
+          tell('denied');
+        }
+        throw error;
+      }
+    }
+    leaveHost(base);
+    if (Date.now() > end) {
+      throw new Error(t('Can’t reach Parley right now. Please try again.'));
+    }
+    await pause(attempt);
+  }
+}
+
+/** Joins an equal read that is on its way. Each caller gets its own copy. @param {string} address @param {Options} options */
+async function share(address, options) {
+  const key = [address, token(), options.patience].join(' ');
+  let read = reads.get(key);
+  if (!read) {
+    const began = tick();
+    read = send('GET', address, options)
+      .then(answer => ({ json: JSON.stringify(answer), began }))
+      .finally(() => reads.get(key) === read && reads.delete(key));
+    reads.set(key, read);
+  }
+  const { json, began } = await read;
+  const answer = JSON.parse(json);
+  moments.set(answer, began);
+  return answer;
+}
+
+/** @param {string} method @param {string} address @param {Options} options */
+async function write(method, address, options) {
+  const isAwaited = !options.inBackground;
+  forgetReads();
+  if (isAwaited) {
+    writes.running++;
+    changed();
+  }
+  try {
+    return await send(method, address, options);
+  } finally {
+    forgetReads();
+    if (isAwaited) {
+      writes.running--;
+      writes.ended = tick();
+      changed();
+    }
+  }
+}
+
+/**
+ * Throws {@link Refused} if the cluster refuses the call, and another error if no host has answered in time.
+ *
+ * @param {string} method
+ * @param {string} address
+ * @param {Options} [options]
+ * @returns {Promise<any>}
+ */
+export async function call(method, address, options = {}) {
+  refuseExposedSecrets(address, options.body, options.bearer);
+  const isPlain = !(options.read || options.bearer || options.isWanted);
+  return method !== 'GET'
+    ? write(method, address, options)
+    : (isPlain ? share : send.bind(null, method))(address, options);
+}
+
+/** Resolves with nothing if a call finds nothing, which an earlier attempt may have removed. @param {Promise<any>} answer */
+export const unlessGone = answer => answer.catch(error => (error.status === 404 ? undefined : Promise.reject(error)));
+
+/** Yields all pages of a list. @param {string} address @param {Record<string, unknown>} [parameters] */
+export async function* pages(address, parameters) {
+  let pageToken = '';
+  do {
+    const page = await call('GET', address + query({ ...parameters, pageSize: 1_000, pageToken }));
+    yield page;
+    pageToken = page.nextPageToken;
+  } while (pageToken);
+}
+
+/** Builds a path from any values: path`/v1/users/${name}`. @param {TemplateStringsArray} strings @param {any[]} values */
+export const path = (strings, ...values) =>
+  strings.reduce((all, string, i) => all + encodeURIComponent(values[i - 1]) + string);
+
+/** Builds a query string. Leaves out absent values. @param {Record<string, any>} values */
+export function query(values) {
+  const pairs = Object.entries(values).flatMap(([name, value]) => [value || []].flat().map(one => [name, one]));
+  return pairs.length ? `?${new URLSearchParams(pairs)}` : '';
+}
+
+/** Returns the state of the cluster. Also learns the addresses of its frontends. */
+export async function cluster() {
+  const answer = await call('GET', '/v1/cluster');
+  learnHosts(answer.hosts ?? []);
+  return answer;
+}

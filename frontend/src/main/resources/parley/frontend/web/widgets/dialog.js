@@ -1,0 +1,184 @@
+/** Dialogs, which never discard input without a question. */
+import { soon } from '../base/async.js';
+import { t } from '../i18n/translate.js';
+import { holdTap } from './action.js';
+import { h } from './dom.js';
+import { form } from './form.js';
+import { discardUnsaved, hasUnsaved, savesEnded } from './unsaved.js';
+
+/** Closes a dialog as Escape does, so unsaved input gets a question. @param {HTMLDialogElement} dialog */
+export function dismiss(dialog) {
+  if (dialog.dispatchEvent(new Event('cancel', { cancelable: true }))) {
+    dialog.close();
+  }
+}
+
+/** Creates the button that dismisses the dialog around it. */
+export function cancelButton(label = t('Cancel')) {
+  const button = h('button', { type: 'button', onclick: () => dismiss(button.closest('dialog')) }, label);
+  return button;
+}
+
+/** Returns the open dialogs, ending with the one on top. */
+export const openDialogs = () => [...document.querySelectorAll('dialog')].filter(dialog => dialog.hasAttribute('open'));
+
+export const confirmDiscarding = () => sure(t('Discard your changes?'), t('They aren’t saved.'), t('Discard'));
+
+const asked = new WeakSet();
+
+/**
+ * Asks before the unsaved input in a part of the page is lost, and returns whether the caller may remove that part.
+ * It first waits a moment for running saves, which may make the question needless.
+ *
+ * @param {Element} scope
+ */
+export async function mayDiscard(scope) {
+  if (asked.has(scope)) {
+    return false;
+  }
+  asked.add(scope);
+  await Promise.race([savesEnded(), soon()]);
+  let isAllowed = !hasUnsaved(scope);
+  if (!isAllowed) {
+    const answer = confirmDiscarding();
+    const question = openDialogs().at(-1);
+    savesEnded().then(() => hasUnsaved(scope) || question?.close('yes'));
+    isAllowed = await answer;
+  }
+  asked.delete(scope);
+  if (isAllowed) {
+    discardUnsaved(scope);
+  }
+  return isAllowed;
+}
+
+/**
+ * Returns whether a pointer is beside a dialog. Its padding and its scroll bar have the same target as its backdrop.
+ *
+ * @param {Element} dialog
+ * @param {MouseEvent} event
+ */
+function isBeside(dialog, { target, clientX, clientY }) {
+  const { left, right, top, bottom } = dialog.getBoundingClientRect();
+  return target === dialog && (clientX < left || clientX > right || clientY < top || clientY > bottom);
+}
+
+/**
+ * Opens a dialog. `closed` resolves with the button that closed it. The dialog then leaves the page.
+ * If it has unsaved input, only its `close` method and a button with a value close it without a question.
+ *
+ * @param {string} label
+ * @param {unknown[]} content
+ * @returns {{dialog: any, closed: Promise<any>}}
+ */
+export function openDialog(label, ...content) {
+  /** @type {HTMLDialogElement} */
+  const dialog = h('dialog', { 'aria-label': label }, ...content);
+  let isForced = false; // the browser closes the dialog although it has unsaved input
+  let isPressedBeside = false;
+  const closeIfWanted = async () => (await mayDiscard(dialog)) && dialog.close();
+
+  /** @param {Event} event */
+  function keepInput(event) {
+    if (hasUnsaved(dialog)) {
+      event.preventDefault();
+      isForced = !event.cancelable;
+      if (!isForced) {
+        closeIfWanted();
+      }
+    }
+  }
+
+  document.body.append(dialog);
+  dialog.showModal();
+  holdTap();
+  const closed = new Promise(resolve =>
+    dialog.addEventListener('close', () => {
+      if (isForced) {
+        isForced = false;
+        dialog.showModal();
+        closeIfWanted();
+      } else {
+        holdTap();
+        dialog.remove();
+        resolve(dialog.returnValue);
+      }
+    }),
+  );
+  dialog.addEventListener('cancel', event => event.target === dialog && keepInput(event)); // that of a file picker bubbles
+  dialog.addEventListener(
+    'submit',
+    (/** @type {any} */ event) => event.target.method === 'dialog' && !event.submitter?.value && keepInput(event),
+  );
+  // A selection that ends beside the dialog is a click, too.
+  dialog.addEventListener('pointerdown', event => {
+    isPressedBeside = isBeside(dialog, event);
+  });
+  dialog.addEventListener('click', event => isPressedBeside && isBeside(dialog, event) && dismiss(dialog));
+  return { dialog, closed };
+}
+
+// At a second Escape, Chrome closes a dialog and its question together, whatever their listeners for `cancel` do.
+addEventListener('keydown', event => {
+  const dialogs = event.key === 'Escape' && !event.defaultPrevented ? openDialogs() : [];
+  if (dialogs.some(hasUnsaved)) {
+    event.preventDefault();
+    dismiss(dialogs[dialogs.length - 1]);
+  }
+});
+
+/**
+ * Asks whether the reader wants something that cannot be undone.
+ *
+ * @param {string} question
+ * @param {unknown} explanation
+ * @param {string} action
+ */
+export async function sure(question, explanation, action) {
+  const { closed } = openDialog(
+    question,
+    h(
+      'form',
+      { method: 'dialog' },
+      h('h2', {}, question),
+      h('p', {}, explanation),
+      h(
+        'div',
+        { class: 'buttons' },
+        h('button', { value: '' }, t('Cancel')),
+        h('button', { value: 'yes', class: 'danger', 'data-action': 'confirm' }, action),
+      ),
+    ),
+  );
+  return (await closed) === 'yes';
+}
+
+/**
+ * Asks before an action, and runs it. The dialog has a {@link form} with these fields, so it stays open after an error.
+ * Returns whether the action has succeeded.
+ *
+ * @param {unknown} question
+ * @param {unknown[]} fields
+ * @param {unknown} button
+ * @param {(values: any, isOpen: () => boolean) => Promise<unknown>} action
+ */
+export async function ask(question, fields, button, action, look = 'danger', refusal = t('Cancel')) {
+  const heading = h('h2', {}, question);
+  let outcome = Promise.resolve(false);
+  const element = form([heading, ...fields], button, async values => {
+    const running = action(values, () => dialog.open);
+    outcome = running.then(
+      () => true,
+      () => false,
+    );
+    await running;
+    dialog.close();
+  });
+  const submit = element.lastChild.firstChild;
+  submit.className = look;
+  submit.dataset.action = 'confirm';
+  submit.before(cancelButton(refusal));
+  const { dialog, closed } = openDialog(heading.textContent, element);
+  await closed;
+  return outcome; // the reader may have closed the dialog while the action ran
+}
