@@ -36,7 +36,14 @@ final class HttpRequestCalls implements ClientInterceptor {
   /** Stays below the minute for which browsers and proxies wait. */
   private static final int DEADLINE_S = 30;
 
-  private static final Status LATE =
+  private static final Status LATE_READ =
+      new ApiError(
+              ErrorReason.TIMED_OUT,
+              "the hosts have not answered within {seconds} s; try again",
+              DEADLINE_S)
+          .status();
+
+  private static final Status LATE_WRITE =
       new ApiError(
               ErrorReason.TIMED_OUT,
               "the hosts have not answered within {seconds} s; look whether your change was made"
@@ -101,7 +108,8 @@ final class HttpRequestCalls implements ClientInterceptor {
                 calls.remove(call);
                 deadline.cancel(false);
                 if (isLate && !status.isOk()) {
-                  super.onClose(LATE, ApiError.trailers(LATE));
+                  Status late = method.isSafe() ? LATE_READ : LATE_WRITE;
+                  super.onClose(late, ApiError.trailers(late));
                 } else {
                   super.onClose(status, trailers);
                 }

@@ -1,5 +1,6 @@
 package parley.frontend.web;
 
+import com.google.common.base.Throwables;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -24,6 +25,7 @@ import parley.proto.v1.ErrorReason;
 final class JsonMessages {
 
   private static final Pattern UNKNOWN_FIELD = Pattern.compile("Cannot find field: (\\S+) in ");
+  private static final Pattern NESTING_LIMIT = Pattern.compile("Nesting limit (\\d+) reached");
 
   private static final Map<Descriptor, Map<String, FieldDescriptor>> FIELDS =
       new ConcurrentHashMap<>();
@@ -47,10 +49,20 @@ final class JsonMessages {
                       .formatted(unknown.group(1), names(message.getDescriptorForType()))
                   // An error with a cause comes from the parser, and speaks of Java.
                   : e.getCause() != null
-                      ? "the body is no JSON object"
+                      ? explain(e)
                       : "the JSON is not what is asked for: " + e.getMessage())
           .toGrpc();
     }
+  }
+
+  /** Says why the parser has refused a body. Only its message tells the two causes apart. */
+  static String explain(Exception refusal) {
+    Matcher nesting =
+        NESTING_LIMIT.matcher(String.valueOf(Throwables.getRootCause(refusal).getMessage()));
+    return nesting.lookingAt()
+        ? "the JSON is nested more than %s levels deep: send a flatter object"
+            .formatted(nesting.group(1))
+        : "the body is no JSON object";
   }
 
   /**

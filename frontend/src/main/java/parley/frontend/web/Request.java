@@ -336,7 +336,7 @@ public final class Request {
     try {
       return text.isBlank() ? new JsonObject() : JsonParser.parseString(text).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException e) {
-      throw invalid("the body is no JSON object");
+      throw invalid(JsonMessages.explain(e));
     }
   }
 

@@ -75,6 +75,7 @@ public final class Web implements AutoCloseable {
           "/documents/{index}/{position}",
           "/tags",
           "/scheduled",
+          "/drafts",
           "/upcoming",
           "/tags/{name}",
           "/community",

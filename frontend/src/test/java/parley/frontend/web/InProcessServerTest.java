@@ -12,9 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import parley.frontend.call.PlaintextRule;
 import parley.proto.v1.CreateUserRequest;
+import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.User;
 
@@ -27,15 +29,31 @@ class InProcessServerTest {
   private static final CreateUserRequest SECRET = OPEN.toBuilder().setPassword("12345678").build();
 
   private static User create(boolean takesPlaintext, boolean isSecret, CreateUserRequest request) {
+    return call(takesPlaintext, isSecret, parley -> parley.createUser(request));
+  }
+
+  private static User call(
+      boolean takesPlaintext,
+      boolean isSecret,
+      Function<ParleyGrpc.ParleyBlockingStub, User> call) {
     EmbeddedChannel connection = new EmbeddedChannel();
     connection.freezeTime();
     ParleyGrpc.ParleyImplBase service =
         new ParleyGrpc.ParleyImplBase() {
+          private void neverAnswer() {
+            connection.advanceTimeBy(30, TimeUnit.SECONDS);
+            connection.runPendingTasks();
+          }
+
+          @Override
+          public void getUser(GetUserRequest asked, StreamObserver<User> out) {
+            neverAnswer();
+          }
+
           @Override
           public void createUser(CreateUserRequest asked, StreamObserver<User> out) {
             if (asked.equals(LATE)) {
-              connection.advanceTimeBy(30, TimeUnit.SECONDS);
-              connection.runPendingTasks();
+              neverAnswer();
               return;
             }
             out.onNext(User.newBuilder().setName(asked.getName()).build());
@@ -47,11 +65,11 @@ class InProcessServerTest {
     try (InProcessServer server =
         new InProcessServer(
             List.of(service.bindService()), new PlaintextRule(takesPlaintext, Set.of()))) {
-      return ParleyGrpc.newBlockingStub(
+      return call.apply(
+          ParleyGrpc.newBlockingStub(
               ClientInterceptors.intercept(
                   server.channel(),
-                  new HttpRequestCalls(httpCaller, null, "", connection.eventLoop())))
-          .createUser(request);
+                  new HttpRequestCalls(httpCaller, null, "", connection.eventLoop()))));
     }
   }
 
@@ -68,7 +86,18 @@ class InProcessServerTest {
     assertThat(answer.status()).isEqualTo(504);
     assertThat(new String(answer.body(), StandardCharsets.UTF_8))
         .contains("the hosts have not answered within 30 s")
+        .contains("whether your change was made")
         .doesNotContain("deadline");
+  }
+
+  @Test
+  void aReadThatTakesTooLongSpeaksOfNoChange() {
+    GetUserRequest read = GetUserRequest.getDefaultInstance();
+    Response answer =
+        Errors.answer(catchThrowable(() -> call(true, true, parley -> parley.getUser(read))));
+    assertThat(answer.status()).isEqualTo(504);
+    assertThat(new String(answer.body(), StandardCharsets.UTF_8))
+        .contains("the hosts have not answered within 30 s; try again");
   }
 
   @Test

@@ -214,6 +214,22 @@ class WebTest {
   }
 
   @Test
+  void draftsAreAPage() throws Exception {
+    assertThat(browser.get("/drafts", "accept", BROWSERS_ACCEPT).statusCode()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"POST /v1/users", "POST /api/v1/apps"})
+  void deeplyNestedJsonIsToldFromMalformedJson(String call) throws Exception {
+    String nested = "{\"name\":" + "[".repeat(1_000) + "]".repeat(1_000) + "}";
+    HttpResponse<String> answer = browser.send(call, nested, "content-type", "application/json");
+    assertThat(answer.statusCode()).isBetween(400, 422);
+    assertThat(answer.body()).contains("JSON is nested more than 255 levels deep");
+    assertThat(browser.send(call, "{\"name\"", "content-type", "application/json").body())
+        .contains("body is no JSON object");
+  }
+
+  @Test
   void pathOfThousandsOfFoldersIsNotFound() throws Exception {
     nothingElseIsServed("/a".repeat(9_000) + ".html");
   }
