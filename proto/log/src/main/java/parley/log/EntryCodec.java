@@ -29,7 +29,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0. The
    * constants below name those that code refers to, and releases.md describes all.
    */
-  public static final int FORMAT = 37;
+  public static final int FORMAT = 38;
 
   /**
    * The format of the previous release. A cluster serves only at this format or a later one, so

@@ -27,7 +27,7 @@ public enum Outcome {
    * SetCommunity: there are newer settings than those that it replaces. EditPost: the post may have
    * been edited since it was read. Put, Drop: the record has changed since it was read. Vote: the
    * check for an earlier vote is too old. SetProfile: the profile has changed. Post: see {@link
-   * Precondition#defaults}.
+   * Precondition#defaults}. Any command: see {@link Precondition#expected}.
    */
   OUT_OF_SEQUENCE,
   /**

@@ -210,7 +210,7 @@ final class LookupQuery {
           .forEach(index -> addRules(index, reply));
     }
     if (request.getWithReportedGroups()) {
-      commands.values().forEach(added -> addReportedGroups(added.found, reply));
+      commands.values().forEach(added -> addReportedPosts(added.found, reply));
     }
     if (request.getWithRoots()) {
       reply.putAllRoots(threads.roots(commands.navigableKeySet()));
@@ -275,7 +275,7 @@ final class LookupQuery {
     }
   }
 
-  private void addReportedGroups(TimelineReads.IndexedEntry found, LookupReply.Builder reply) {
+  private void addReportedPosts(TimelineReads.IndexedEntry found, LookupReply.Builder reply) {
     if (found.entry().command() instanceof Command.Report report) {
       for (long post : report.posts()) {
         Cancellation.check();
@@ -285,6 +285,9 @@ final class LookupQuery {
               .skippingDamage(() -> visible.groupAt(post))
               .filter(group -> !group.isNone())
               .ifPresent(group -> reply.putReportedGroups(post, group.at(post).message()));
+          if (reads.community().posts().isRemoved(post, report.about())) {
+            reply.addReportedDeleted(post);
+          }
         }
       }
     }

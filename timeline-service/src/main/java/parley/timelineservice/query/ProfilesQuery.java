@@ -74,6 +74,7 @@ record ProfilesQuery(TimelineReads reads, Visibility visibility, String viewerNa
         .setBlockedByViewer(visibility.isBlocked(id))
         .setStanding(visibility.standing(id).message())
         .setHasSecondFactor(visibility.hasSecondFactor(id))
+        .setWorkingLinks(visibility.workingLinks(id))
         .setJoinReason(visibility.joinReason(id));
   }
 }

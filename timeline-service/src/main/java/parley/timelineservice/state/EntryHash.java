@@ -9,6 +9,7 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.Precondition;
 import parley.log.TokenRights;
+import parley.proto.store.Expected;
 
 /**
  * Hashes an entry that took effect. Replicas store this hash and compare it (R17). So the hash of a
@@ -33,9 +34,21 @@ public final class EntryHash {
     if (!required.equals(Precondition.NONE)) {
       sender = hash(sender, required.token(), required.defaults(), 0);
     }
+    sender = withIfSet(sender, hashOf(required.expected()));
     Deed deed = entry.deed();
     return new EntryHash(deed.isNone() ? sender : hash(sender, hash(deed.by()), deed.rule(), 0))
         .of(entry.command());
+  }
+
+  private static long hashOf(Expected expected) {
+    Expected.Member member = expected.getMember();
+    return switch (expected.getStateCase()) {
+      case MEMBER ->
+          hash(1, member.getStateValue(), member.getStaff() ? 1 : 0, member.getWorkingLinks());
+      case ROLE -> hash(2, expected.getRoleValue(), 0, 0);
+      case NO_NEWER_ANSWER -> 3;
+      case STATE_NOT_SET -> 0;
+    };
   }
 
   /** Has no default, so a new command compiles only once it has a hash. */

@@ -8,6 +8,7 @@ import parley.log.Hash64;
 import parley.log.Outcome;
 import parley.log.PostingKeys;
 import parley.timelineservice.state.community.Community;
+import parley.timelineservice.state.community.Expectations;
 import parley.timelineservice.state.community.FreedPlaces;
 import parley.timelineservice.state.community.Permissions;
 import parley.timelineservice.state.core.Context;
@@ -36,6 +37,7 @@ public final class StateMachine {
   private final Permissions permissions;
   private final Dispatch dispatch;
   private final GroupAccess groupAccess;
+  private final Expectations expectations;
   private final FreedPlaces freedPlaces;
   private final ChangeApplier applier;
   private long appliedSlot;
@@ -69,6 +71,7 @@ public final class StateMachine {
             community.users(), community.standings(), community.settings(), community.accounts());
     dispatch = new Dispatch(community);
     groupAccess = community.groupAccess();
+    expectations = new Expectations(community);
     freedPlaces =
         new FreedPlaces(
             community.users(), community.records(), community.groups(), community.sheets());
@@ -195,8 +198,12 @@ public final class StateMachine {
       return Outcome.NOT_PROVEN;
     }
     Outcome outcome = rule.outcome().get();
-    return outcome == Outcome.DONE && rule.checksGroup()
-        ? groupAccess.judge(entry, format)
+    if (outcome == Outcome.DONE && rule.checksGroup()) {
+      outcome = groupAccess.judge(entry, format);
+    }
+    // This comes last, so that it tells nothing to a sender without the right.
+    return outcome == Outcome.DONE && !expectations.areMet(entry)
+        ? Outcome.OUT_OF_SEQUENCE
         : outcome;
   }
 

@@ -27,6 +27,7 @@ import parley.log.Precondition;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.log.TokenRights;
+import parley.proto.store.Expected;
 import parley.timelineservice.state.values.Account;
 
 /**
@@ -73,6 +74,22 @@ class PreconditionsTest extends TimelineTest {
             apply(EntryCodec.decode(EntryCodec.encode(List.of(entry)))).results().get(0);
     assertThat(result.outcome()).as("outcome of %s", command).isEqualTo(expected);
     return result.index();
+  }
+
+  private static Precondition expecting(Expected.State state, boolean staff) {
+    Expected.Builder expected = Expected.newBuilder();
+    expected.getMemberBuilder().setState(state).setStaff(staff);
+    return new Precondition(0, Precondition.ANY_DEFAULTS, expected.build());
+  }
+
+  @Test
+  void aCommandTakesEffectOnlyInTheStateThatItExpects() {
+    Command suspension = new Command.SetStanding("ann", Standing.SUSPENDED);
+    send(OUT_OF_SEQUENCE, HOST, expecting(Expected.State.APPLICANT, false), suspension);
+    send(OUT_OF_SEQUENCE, HOST, expecting(Expected.State.MEMBER, true), suspension);
+    send(NOT_PROVEN, new Deed("bob", 0), expecting(Expected.State.APPLICANT, false), suspension);
+    send(DONE, HOST, expecting(Expected.State.MEMBER, false), suspension);
+    send(Outcome.ALREADY_FOLLOWING, HOST, expecting(Expected.State.MEMBER, false), suspension);
   }
 
   private void renew(Outcome expected, int today, int until) {

@@ -243,6 +243,19 @@ public final class Visibility {
     return administers() && community.standings().isDeletionPending(community.users().name(user));
   }
 
+  /** Returns how many links by a user work; 0 unless the caller {@link #administers}. */
+  public int workingLinks(int user) {
+    if (!administers()) {
+      return 0;
+    }
+    String name = community.users().name(user);
+    long restored = community.settings().lastRestore().index();
+    return community.invitations().naming(name).stream()
+        .filter(one -> one.isBy(name) && one.works(nowMs) && one.index() > restored)
+        .mapToInt(one -> one.linksLeft())
+        .sum();
+  }
+
   /** Returns whether a user has a second factor; false unless the caller {@link #administers}. */
   public boolean hasSecondFactor(int user) {
     return administers() && community.secondFactors().indexOf(community.users().name(user)) != 0;

@@ -177,7 +177,7 @@ public record SheetRules(Users users, Accounts accounts, Blocks blocks, Posts po
   @Override
   public boolean isMissedBy(Command.EditPost edit, int format) {
     return format >= EntryCodec.ORGANIZER_FORMAT
-        && !sheets.answers(edit.index(), edit.readIndex() + 1, 1).isEmpty();
+        && sheets.hasAnswerAfter(edit.index(), edit.readIndex());
   }
 
   private boolean wasClosed(long post, String author) {

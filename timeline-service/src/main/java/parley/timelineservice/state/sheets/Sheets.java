@@ -239,6 +239,11 @@ public final class Sheets {
         : keys(sheet.answers, fromIndex).limit(limit).map(sheet.answers::get).toList();
   }
 
+  /** Returns whether an answer in force on a sheet is newer than an index. */
+  public boolean hasAnswerAfter(long post, long index) {
+    return !answers(post, index + 1, 1).isEmpty();
+  }
+
   /** Returns the first posts with a sheet from an index on. */
   public synchronized List<Long> posts(long fromIndex, int limit) {
     return keys(byPost, fromIndex).limit(limit).toList();
