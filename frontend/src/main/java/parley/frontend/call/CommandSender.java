@@ -99,7 +99,7 @@ record CommandSender(
                 && (caller.mayActAs(command.user()) || !deed(command).isNone())
             ? caller.lease().index
             : 0;
-    return new Precondition(token, write.defaults());
+    return new Precondition(token, write.defaults(), write.expected());
   }
 
   /** Names the caller. The state machine checks the caller's role or standing. */

@@ -15,6 +15,7 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.NeededFormat;
+import parley.log.Precondition;
 import parley.log.SentBy;
 import parley.proto.v1.ErrorReason;
 
@@ -102,7 +103,9 @@ public record CommandWriter(
   private CommandSender sender(Write write) {
     Write.Sender sender = write.sender().orElseThrow();
     String name = sender instanceof Write.Host named ? named.name() : Deed.host(host);
-    return new CommandSender(ownNamesOnly, this::isKnown, principal(write), name, write);
+    boolean isKnown = hasFormat(EntryCodec.FORMAT) || hasFormat(NeededFormat.of(write.expected()));
+    Write sent = isKnown ? write : write.expecting(Precondition.ANY_STATE);
+    return new CommandSender(ownNamesOnly, this::isKnown, principal(write), name, sent);
   }
 
   private static PostReferences.Origin origin(Write write) {

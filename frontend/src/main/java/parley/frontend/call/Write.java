@@ -6,6 +6,7 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.GroupRef;
 import parley.log.Precondition;
+import parley.proto.store.Expected;
 
 /**
  * Says what is written to the log, by whom, where, and on which condition. {@link
@@ -20,6 +21,7 @@ public record Write(
     Destination to,
     int rule,
     long defaults,
+    Expected expected,
     String clientHost,
     String sizeField,
     boolean isPost) {
@@ -46,6 +48,7 @@ public record Write(
         Destination.COMMUNITY,
         0,
         Precondition.ANY_DEFAULTS,
+        Precondition.ANY_STATE,
         "",
         "",
         false);
@@ -66,11 +69,12 @@ public record Write(
   /** The first sender counts, so a call or a job can add its own as the default. */
   private Write orBy(Sender other) {
     Optional<Sender> first = Optional.of(sender.orElse(other));
-    return new Write(commands, first, to, rule, defaults, clientHost, sizeField, isPost);
+    return new Write(commands, first, to, rule, defaults, expected, clientHost, sizeField, isPost);
   }
 
   public Write to(Destination where) {
-    return new Write(commands, sender, where, rule, defaults, clientHost, sizeField, isPost);
+    return new Write(
+        commands, sender, where, rule, defaults, expected, clientHost, sizeField, isPost);
   }
 
   /** Acts in a group as one of its members. */
@@ -85,26 +89,35 @@ public record Write(
 
   /** Names the community's rule that is an administrator's reason; 0 for none. */
   public Write underRule(int number) {
-    return new Write(commands, sender, to, number, defaults, clientHost, sizeField, isPost);
+    return new Write(
+        commands, sender, to, number, defaults, expected, clientHost, sizeField, isPost);
   }
 
   /** Makes the result a conflict if the author has newer {@link Precondition#defaults}. */
   public Write ifDefaultsAt(long index) {
-    return new Write(commands, sender, to, rule, index, clientHost, sizeField, isPost);
+    return new Write(commands, sender, to, rule, index, expected, clientHost, sizeField, isPost);
+  }
+
+  /**
+   * Makes the result a conflict unless the state is still as the caller has read it. Until the log
+   * has the format for this, it is left out, and only the caller's own comparison protects it.
+   */
+  public Write expecting(Expected state) {
+    return new Write(commands, sender, to, rule, defaults, state, clientHost, sizeField, isPost);
   }
 
   /** Names the host by which the client reaches this one. Apps write it after mentioned names. */
   public Write via(String host) {
-    return new Write(commands, sender, to, rule, defaults, host, sizeField, isPost);
+    return new Write(commands, sender, to, rule, defaults, expected, host, sizeField, isPost);
   }
 
   /** Checks commands whose size no setting bounds. The error names this field of the request. */
   public Write sizedBy(String field) {
-    return new Write(commands, sender, to, rule, defaults, clientHost, field, isPost);
+    return new Write(commands, sender, to, rule, defaults, expected, clientHost, field, isPost);
   }
 
   /** Counts a unary call's command as a post in its author's rate limit. */
   public Write asPost() {
-    return new Write(commands, sender, to, rule, defaults, clientHost, sizeField, true);
+    return new Write(commands, sender, to, rule, defaults, expected, clientHost, sizeField, true);
   }
 }

@@ -285,7 +285,10 @@ public final class Lookup extends Query<Lookup.Found> {
     return this;
   }
 
-  /** Asks for the audience of each post that a report in the answer names. */
+  /**
+   * Asks for the audience of each post that a report in the answer names, and whether it is
+   * deleted.
+   */
   public Lookup withReportedGroups() {
     request.setWithReportedGroups(true);
     return this;

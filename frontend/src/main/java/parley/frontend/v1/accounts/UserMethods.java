@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import parley.frontend.call.Audience;
+import parley.frontend.call.CommandResult;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Write;
@@ -16,6 +17,7 @@ import parley.frontend.v1.retention.DeletionMethods;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.GroupAccess;
+import parley.frontend.v1.steps.MemberCondition;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
@@ -65,28 +67,36 @@ public record UserMethods(Pages pages) {
     call.requireRule(request.getRule());
     do {
       call.sync();
-    } while (!submit(call, user, change.command(), request.getRule()));
+    } while (!check(user, call.submit(Write.of(change.command()).underRule(request.getRule()))));
     return Profiles.current(call, user, "");
   }
 
   private DeleteUserResponse delete(Call call, DeleteUserRequest request) {
     NamedUser user = call.user("name", request.getName());
     call.requireRule(request.getRule());
+    MemberCondition condition = new MemberCondition(request.getIfState());
+    Write erasure = Write.of(new Command.RemoveUser(user.name())).underRule(request.getRule());
     if (request.getWait()) {
-      DeletionMethods.schedule(call, user, request.getRule());
-    } else {
-      if (request.getIfPending()) {
-        DeletionMethods.endWait(call, user);
+      DeletionMethods.schedule(call, user, request.getRule(), condition);
+    } else if (request.getIfPending()) {
+      if (!condition.isNone() && condition.state() != User.State.DELETION_PENDING) {
+        throw new InvalidInput(
+            "if_state",
+            "if_state is %s, which contradicts if_pending: leave one out"
+                .formatted(condition.state()));
       }
-      submit(call, user, new Command.RemoveUser(user.name()), request.getRule());
+      DeletionMethods.endWait(call, user);
+      check(user, call.submit(erasure));
+    } else {
+      check(
+          user, condition.isNone() ? call.submit(erasure) : condition.submit(call, user, erasure));
     }
     return DeleteUserResponse.getDefaultInstance();
   }
 
   /** Returns false if the profile has changed since it was read. */
-  private static boolean submit(Call call, NamedUser user, Command command, int rule) {
-    return call.submit(Write.of(command).underRule(rule))
-        .failWith(CallError.noUser(user), Outcome.INVALID_USER, Outcome.USER_REMOVED)
+  private static boolean check(NamedUser user, CommandResult sent) {
+    return sent.failWith(CallError.noUser(user), Outcome.INVALID_USER, Outcome.USER_REMOVED)
         .checkOrConflict();
   }
 

@@ -1,6 +1,7 @@
 package parley.frontend.v1.community;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.steps.Call;
@@ -8,6 +9,7 @@ import parley.log.Asset;
 import parley.log.Command;
 import parley.log.CommandTable;
 import parley.log.CommunitySettings;
+import parley.proto.store.Expected;
 import parley.proto.v1.Deed;
 import parley.proto.v1.Deed.Action;
 import parley.proto.v1.Invitation;
@@ -67,9 +69,53 @@ final class AuditTexts {
   private AuditTexts() {}
 
   /** Returns the action, its text, and the user whom it concerns. Blocks. */
-  static Deed.Builder describe(Call call, Command command) {
+  static Deed.Builder describe(Call call, Command command, Expected before) {
     Deed.Builder deed = ROWS.apply(command, call);
-    return deed.getUser().isEmpty() ? deed.setUser(command.user()) : deed;
+    if (deed.getUser().isEmpty()) {
+      deed.setUser(command.user());
+    }
+    return before.hasMember() ? withPreviousState(deed, before.getMember()) : deed;
+  }
+
+  private static Deed.Builder withPreviousState(Deed.Builder deed, Expected.Member before) {
+    deed.setPreviousStateValue(before.getStateValue());
+    if (deed.getAction() == Action.MAKE_MEMBER) {
+      return switch (before.getState()) {
+        case SUSPENDED -> deed.setText("ended the suspension of " + deed.getUser());
+        case FORMER_MEMBER -> deed.setText("restored the membership of " + deed.getUser());
+        default -> deed;
+      };
+    }
+    Deed.Losses losses = losses(deed.getAction(), before);
+    List<String> lost = new ArrayList<>();
+    if (losses.getAdministrator()) {
+      lost.add("the administrator role");
+    }
+    if (losses.getStaff()) {
+      lost.add("the staff role");
+    }
+    if (losses.getLinks() > 0) {
+      lost.add(losses.getLinks() + (losses.getLinks() == 1 ? " link" : " links"));
+    }
+    return lost.isEmpty()
+        ? deed
+        : deed.setLosses(losses)
+            .setText(deed.getText() + ", which ended " + String.join(" and ", lost));
+  }
+
+  /** Returns what undoing an action does not restore. */
+  private static Deed.Losses losses(Action action, Expected.Member before) {
+    boolean administered = before.getState() == Expected.State.ADMINISTRATOR;
+    boolean endsRoles = action == Action.SUSPEND;
+    boolean endsLinks =
+        endsRoles
+            || action == Action.SCHEDULE_DELETION
+            || action == Action.REVOKE_STAFF && !administered;
+    return Deed.Losses.newBuilder()
+        .setAdministrator(endsRoles && administered)
+        .setStaff(endsRoles && before.getStaff())
+        .setLinks(endsLinks ? before.getWorkingLinks() : 0)
+        .build();
   }
 
   private static Deed.Builder describe(Command.SetStanding set) {

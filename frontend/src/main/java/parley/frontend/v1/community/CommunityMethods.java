@@ -23,6 +23,7 @@ import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.push.PushKeys;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.MemberCondition;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Asset;
@@ -228,10 +229,19 @@ public record CommunityMethods(
       call.sync();
       SecondFactorCheck.reserveForOperator(call, user.name());
     }
-    CommandResult sent =
-        call.submit(
-            Write.of(new Command.SetStanding(user.name(), standing, request.getMembershipEnded()))
-                .underRule(request.getRule()));
+    boolean ends = request.getMembershipEnded();
+    Write write =
+        Write.of(new Command.SetStanding(user.name(), standing, ends)).underRule(request.getRule());
+    new MemberCondition(
+            request.getIfState(),
+            request.hasIfStaff() ? Optional.of(request.getIfStaff()) : Optional.empty())
+        .submit(call, user, write, standing.state(true, ends, false))
+        .ifPresent(sent -> checkStanding(call, user, standing, sent));
+    return Profiles.current(call, user, "");
+  }
+
+  private static void checkStanding(
+      Call call, NamedUser user, Standing standing, CommandResult sent) {
     if (sent.is(Outcome.INVALID_USER)) {
       call.requireExisting(user);
       User present = Profiles.current(call, user, "");
@@ -246,12 +256,13 @@ public record CommunityMethods(
           : needsPassword(user);
     }
     sent.asAdministrator().check();
-    return Profiles.current(call, user, "");
   }
 
   private User setStaff(Call call, SetStaffRequest request) {
     NamedUser user = call.user("name", request.getName());
-    CommandResult sent = call.submit(new Command.SetStaff(user.name(), request.getStaff()));
+    CommandResult sent =
+        new MemberCondition(request.getIfState())
+            .submit(call, user, Write.of(new Command.SetStaff(user.name(), request.getStaff())));
     if (sent.is(Outcome.INVALID_USER)) {
       throw Profiles.current(call, user, "").getHasPassword()
           ? new ApiError(

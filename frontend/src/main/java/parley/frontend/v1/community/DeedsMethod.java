@@ -49,7 +49,7 @@ public record DeedsMethod(Pages pages) {
   private static Deed encode(Call call, Posting posting) {
 
     Deed.Builder deed =
-        AuditTexts.describe(call, posting.command())
+        AuditTexts.describe(call, posting.command(), posting.expected())
             .setIndex(posting.index())
             .setBy(posting.deed().by())
             .setRule(posting.deed().rule());

@@ -247,6 +247,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
   }
 
   private static Report encode(long index, Command.Report report, Lookup.Found found) {
+    Set<Long> deleted = Set.copyOf(found.reply().getReportedDeletedList());
     Stream<LoggedPost> copies =
         Streams.zip(
             report.posts().stream(),
@@ -255,6 +256,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
     return withoutPosts(index, report)
         .addAllPosts(copies.map(PostMapping::encode).toList())
         .addAllMessages(report.copiedMessages())
+        .addAllDeletedPosts(report.posts().stream().filter(deleted::contains).toList())
         .build();
   }
 

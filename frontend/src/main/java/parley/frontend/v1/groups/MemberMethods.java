@@ -33,6 +33,7 @@ import parley.log.Deed;
 import parley.log.GroupRole;
 import parley.log.Outcome;
 import parley.log.TokenScope;
+import parley.proto.store.Expected;
 import parley.proto.store.GroupMembersReply;
 import parley.proto.store.GroupMembersRequest;
 import parley.proto.store.Profile;
@@ -115,18 +116,53 @@ public record MemberMethods(Pages pages) {
     GroupView group = GroupAccess.find(call, request.getUser(), request.getGroup());
     Destination to = GroupAccess.manage(call, request.getUser(), group);
     GroupRole before = roleOf(call, group, member);
+    boolean keepsHigher = request.getRoleValue() == 0;
+    if (isSettled(
+        request.getIfRoleValue(),
+        member,
+        before,
+        keepsHigher ? before.isMember() : before == role)) {
+      return SetGroupMemberResponse.getDefaultInstance();
+    }
     boolean isNew = !before.isMember();
     if (isNew) {
       checkNewMember(call, member);
     }
     List<String> told = isNew ? toTell(call, to, group, member, before) : List.of();
-    boolean keepsHigher = request.getRoleValue() == 0;
     Command command =
         new Command.SetMembership(
             sender(call, to, member), member.name(), role, keepsHigher, ByteString.EMPTY, told, 0);
     return SetGroupMemberResponse.newBuilder()
-        .setChanged(check(call.submit(Write.of(command).to(to).sizedBy("member")), group, member))
+        .setChanged(check(submit(call, command, to, request.getIfRoleValue()), group, member))
         .build();
+  }
+
+  /**
+   * Compares a member's role with a request's {@code if_role}. If they differ, returns true if the
+   * member has the wanted role already, and fails otherwise.
+   */
+  private static boolean isSettled(int ifRole, NamedUser member, GroupRole role, boolean isWanted) {
+    var seen = parley.proto.v1.GroupRole.forNumber(ifRole);
+    if (seen == null) {
+      throw new InvalidInput(
+          "if_role", "if_role is %d: use REQUESTED, GROUP_MEMBER or MANAGER".formatted(ifRole));
+    }
+    boolean differs = ifRole != 0 && ifRole != role.ordinal();
+    if (differs && !isWanted) {
+      throw CallError.stateChanged(
+          "if_role", "'%s' no longer has the role %s".formatted(member.name(), seen));
+    }
+    return differs;
+  }
+
+  private static CommandResult submit(Call call, Command command, Destination to, int ifRole) {
+    Write write = Write.of(command).to(to).sizedBy("member");
+    return ifRole == 0
+        ? call.submit(write)
+        : call.submit(write.expecting(Expected.newBuilder().setRoleValue(ifRole).build()))
+            .failWith(
+                CallError.stateChanged("if_role", "the member's role has just changed"),
+                CommandResult.Kind.CONFLICT);
   }
 
   /**
@@ -185,8 +221,12 @@ public record MemberMethods(Pages pages) {
             && GroupAccess.requireUser(call, request.getUser()).equals(member.name());
     Destination to =
         leaves ? Destination.of(group.ref()) : GroupAccess.manage(call, request.getUser(), group);
-    if (!leaves && roleOf(call, group, member) == GroupRole.NONE) {
+    GroupRole before = leaves ? group.role() : roleOf(call, group, member);
+    if (!leaves && before == GroupRole.NONE) {
       requireVisible(call, member);
+    }
+    if (isSettled(request.getIfRoleValue(), member, before, before == GroupRole.NONE)) {
+      return RemoveGroupMemberResponse.getDefaultInstance();
     }
     if (wouldBeAddedAgain(call, group, member)) {
       throw CallError.unmet(
@@ -200,7 +240,7 @@ public record MemberMethods(Pages pages) {
     Command command =
         new Command.SetMembership(sender(call, to, member), member.name(), GroupRole.NONE);
     return RemoveGroupMemberResponse.newBuilder()
-        .setChanged(check(call.submit(Write.of(command).to(to).sizedBy("member")), group, member))
+        .setChanged(check(submit(call, command, to, request.getIfRoleValue()), group, member))
         .build();
   }
 

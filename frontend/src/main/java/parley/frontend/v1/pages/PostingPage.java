@@ -15,7 +15,10 @@ import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Query;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.Entry;
 import parley.log.GroupRef;
+import parley.log.Precondition;
+import parley.proto.store.Expected;
 import parley.proto.v1.Post;
 
 /**
@@ -43,6 +46,7 @@ public final class PostingPage {
   public record Posting(
       long index,
       Deed deed,
+      Expected expected,
       GroupRef group,
       Command command,
       Optional<Post> post,
@@ -51,7 +55,8 @@ public final class PostingPage {
       implements NotificationSource.Entry {
     /** Creates an entry for {@link PostingPage#with}. */
     public static Posting other(long index, GroupRef group, Command command, Optional<Post> post) {
-      return new Posting(index, Deed.NONE, group, command, post, index, Source.OTHERS);
+      return new Posting(
+          index, Deed.NONE, Precondition.ANY_STATE, group, command, post, index, Source.OTHERS);
     }
 
     /** Returns the user who acts, or whom a deed concerns. */
@@ -249,10 +254,18 @@ public final class PostingPage {
 
   private Posting posting(long index, Lookup.Found found) {
     Command command = found.commands().get(index);
-    Deed deed = found.entries().get(index).deed();
+    Entry entry = found.entries().get(index);
     Optional<Post> post = post(index, command, found);
     long root = found.root(post.map(Post::getIndex).orElse(0L));
-    return new Posting(index, deed, found.group(index), command, post, root, source(index, found));
+    return new Posting(
+        index,
+        entry.deed(),
+        entry.precondition().expected(),
+        found.group(index),
+        command,
+        post,
+        root,
+        source(index, found));
   }
 
   private Source source(long index, Lookup.Found found) {

@@ -75,6 +75,7 @@ public final class Profiles {
             .setHasPassword(profile.getHasPassword())
             .setSingleSignOn(profile.getSingleSignOn())
             .setHasSecondFactor(profile.getHasSecondFactor())
+            .setWorkingLinks(profile.getWorkingLinks())
             .setStaff(profile.getStaff())
             .setFollowerCount(profile.getFollowers())
             .setFolloweeCount(profile.getFollowees())

@@ -9,14 +9,18 @@ import java.util.Set;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.log.Poll;
+import parley.log.Precondition;
+import parley.proto.store.Expected;
 import parley.proto.store.PollResults;
 import parley.proto.store.Sheet;
 import parley.proto.store.SheetClaim;
@@ -140,8 +144,30 @@ record NewAnswer(Tally tally, List<Choice> choices) {
                         && SheetText.declines(options.get(it.option)));
   }
 
+  /**
+   * Fails if somebody waits for a choice that this answer drops. Otherwise returns the state in
+   * which that stays so: only a new answer or an edit can make somebody wait.
+   */
+  Expected requireNobodyWaits() {
+    Expected expected = Precondition.ANY_STATE;
+    for (SheetClaim claim : tally.results().getOwnClaimsList()) {
+      int option = claim.getOption();
+      if (choices.stream().anyMatch(it -> it.person == claim.getPerson() && it.option == option)) {
+        continue;
+      }
+      if (tally.results().getWaiting(option) > 0) {
+        throw CallError.stateChanged(
+            "keep_if_others_wait", "somebody waits for option %d".formatted(option));
+      }
+      if (sheet().getWaitingList() && sheet().getPlaces(option) != 0) {
+        expected = Expected.newBuilder().setNoNewerAnswer(true).build();
+      }
+    }
+    return expected;
+  }
+
   /** Sends an answer whose choices are valid. Returns false if the tally is outdated. */
-  boolean maybeSend(Call call, NamedUser user) {
+  boolean maybeSend(Call call, NamedUser user, Expected expected) {
     if (tally.results().getOwnAnswer() == 0) {
       call.requireRoom("answers");
     }
@@ -157,7 +183,9 @@ record NewAnswer(Tally tally, List<Choice> choices) {
                     + " one is final",
                 Command.Answer.PER_USER_MAX);
     CommandResult result =
-        tally.submit(call, command(user.name())).failWith(tooMany, Outcome.TOO_MANY);
+        tally
+            .submit(call, Write.of(command(user.name())).expecting(expected))
+            .failWith(tooMany, Outcome.TOO_MANY);
     // Somebody has taken a place since the read, so whoever may wait tries again.
     boolean waitsNext = result.is(Outcome.OPTION_FULL) && added().stream().allMatch(this::mayWait);
     return !waitsNext

@@ -4,6 +4,7 @@ import java.util.List;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.v1.steps.Call;
@@ -88,7 +89,7 @@ public record PollMethods() {
             tally.checkedIndex(),
             0);
     return tally
-        .submit(call, vote)
+        .submit(call, Write.of(vote))
         .failWith(repeated, CommandResult.Kind.DUPLICATE)
         .checkOrConflict();
   }

@@ -9,6 +9,7 @@ import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
+import parley.log.Precondition;
 import parley.log.SheetCommands.SheetWork;
 import parley.log.SheetCommands.Step;
 import parley.proto.store.PollResults;
@@ -36,7 +37,7 @@ final class RefusedVotes {
   /** Does what {@link NewAnswer#maybeSend} does, and sends the reminder before it fails. */
   static boolean maybeAnswer(Call call, NamedUser user, Tally tally, List<Integer> choices) {
     try {
-      return NewAnswer.of(tally, choices).maybeSend(call, user);
+      return NewAnswer.of(tally, choices).maybeSend(call, user, Precondition.ANY_STATE);
     } catch (ApiError e) {
       if (e.reason() == ErrorReason.OPTION_FULL) {
         remind(call, user.name(), tally.post());

@@ -12,6 +12,7 @@ import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.SheetMapping;
 import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.PlannedSeries;
 import parley.frontend.v1.writing.DraftRules;
@@ -43,6 +44,10 @@ record SeriesChange(Call call, NamedUser user, PlannedSeries before, UpdateSerie
           "number",
           "the series has no date %d: use 0 to %d"
               .formatted(request.getNumber(), before.value().getCount() - 1));
+    }
+    if (request.getIfNotPosted()
+        && numbers().anyMatch(number -> before.postOf(number).isPresent())) {
+      throw CallError.stateChanged("if_not_posted", "the date was posted in the meantime");
     }
     PlannedSeries after =
         before.with(

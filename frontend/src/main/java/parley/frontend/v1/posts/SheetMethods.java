@@ -18,7 +18,9 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.writing.PostChange;
+import parley.log.Precondition;
 import parley.log.TokenScope;
+import parley.proto.store.Expected;
 import parley.proto.store.SheetClaim;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
@@ -119,8 +121,10 @@ public record SheetMethods(RandomGenerator random) {
       if (request.getReplaces() != tally.results().getOwnAnswer()) {
         throw conflict();
       }
+      Expected expected =
+          request.getKeepIfOthersWait() ? answer.requireNobodyWaits() : Precondition.ANY_STATE;
       names.keepFor(tally.post().index());
-      if (answer.maybeSend(call, user)) {
+      if (answer.maybeSend(call, user, expected)) {
         return Tally.current(call, tally.post().index(), user.name());
       }
     }

@@ -98,8 +98,8 @@ record Tally(
   }
 
   /** Sends a vote or an answer, and fails if the poll has ended or is gone for the caller. */
-  CommandResult submit(Call call, Command vote) {
-    return call.submit(Write.of(vote).in(post.group()).sizedBy("choices"))
+  CommandResult submit(Call call, Write vote) {
+    return call.submit(vote.in(post.group()).sizedBy("choices"))
         .failWith(ended(), Outcome.POLL_ENDED)
         .failWith(
             CallError.noPost("index", post.index()),

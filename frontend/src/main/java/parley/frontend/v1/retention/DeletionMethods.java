@@ -1,6 +1,8 @@
 package parley.frontend.v1.retention;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import parley.frontend.call.AudienceErrors;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.InvalidInput;
@@ -14,6 +16,7 @@ import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.MemberCondition;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Entry;
@@ -25,6 +28,7 @@ import parley.log.RetentionCommands.SetDeletion;
 import parley.log.RetentionCommands.SetDeletion.Step;
 import parley.log.RetentionPolicy.Clock;
 import parley.log.TokenScope;
+import parley.proto.store.Expected;
 import parley.proto.store.RetentionReply;
 import parley.proto.store.RetentionRequest;
 import parley.proto.v1.ErrorReason;
@@ -53,14 +57,24 @@ public record DeletionMethods(Pages pages) {
               .needs(TokenScope.ACCOUNT));
 
   /** Begins the deletion of another user's account. */
-  public static void schedule(Call call, NamedUser user, int rule) {
+  public static void schedule(Call call, NamedUser user, int rule, MemberCondition condition) {
     if (call.caller().proves(user.name())) {
       throw new InvalidInput(
           "wait",
           ErrorReason.SELF_NOT_ALLOWED,
           "the deletion of your own account can't wait, because you could not undo it");
     }
-    CommandResult result = begin(call, user.name(), GroupRef.NONE, rule);
+    begin(
+            call,
+            user.name(),
+            GroupRef.NONE,
+            write ->
+                condition.submitOnce(
+                    call, user, write.underRule(rule), Expected.State.DELETION_PENDING))
+        .ifPresent(result -> checkScheduled(call, user, result));
+  }
+
+  private static void checkScheduled(Call call, NamedUser user, CommandResult result) {
     if (result.is(Outcome.INVALID_USER)) {
       call.requireExisting(user);
       throw new ApiError(
@@ -73,21 +87,24 @@ public record DeletionMethods(Pages pages) {
 
   /** Begins the deletion of a group. */
   public static void schedule(Call call, GroupRef group) {
-    begin(call, "", group, 0)
+    begin(call, "", group, write -> Optional.of(call.submit(write)))
+        .orElseThrow()
         .failWith(AudienceErrors.notManager(group), Outcome.NOT_PROVEN)
         .check();
   }
 
-  private static CommandResult begin(Call call, String user, GroupRef group, int rule) {
+  /** Returns the last result of {@code submit}, which is empty if it has sent nothing. */
+  private static Optional<CommandResult> begin(
+      Call call, String user, GroupRef group, Function<Write, Optional<CommandResult>> submit) {
     while (true) {
       Clock clock = RetentionMethods.policy(call, GroupRef.NONE).clock();
       SetDeletion wait =
           new SetDeletion(user, Step.WAIT, clock.last().tick(), call.caller().administers());
-      CommandResult result = call.submit(Write.of(wait).moderating(group).underRule(rule));
-      if (result.isDone() && clock.index() == 0) {
+      Optional<CommandResult> result = submit.apply(Write.of(wait).moderating(group));
+      if (result.filter(CommandResult::isDone).isPresent() && clock.index() == 0) {
         RetentionMethods.startClock(call);
       }
-      if (!result.isConflict()) {
+      if (result.filter(CommandResult::isConflict).isEmpty()) {
         return result;
       }
     }

@@ -137,4 +137,13 @@ public final class CallError {
         .setDescription(error.getMessage());
     return error.with(failure.build());
   }
+
+  /** Returns the error for a condition of the request that no longer holds. */
+  public static ApiError stateChanged(String field, String whatIsTrue) {
+    return new ApiError(
+            ErrorReason.STATE_CHANGED,
+            "{}, so nothing was changed: read it again, and decide again",
+            whatIsTrue)
+        .at(field);
+  }
 }

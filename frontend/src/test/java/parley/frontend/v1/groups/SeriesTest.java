@@ -214,6 +214,19 @@ class SeriesTest {
   }
 
   @Test
+  void skippingCancelsNoDateThatWasPostedMeanwhile() {
+    create();
+    update(bob, "number: 2 skipped: true if_not_posted: true");
+    update(bob, "number: 2 skipped: true if_not_posted: true");
+    reach("03-18T09:00");
+
+    Person.assertRefused(
+        ErrorReason.STATE_CHANGED,
+        () -> update(bob, "number: 1 skipped: true if_not_posted: true"));
+    assertThat(upcoming(cy)).contains("03-23T17:30 Gym*", "03-30T17:30 Gym off");
+  }
+
+  @Test
   void organizersSkipChangeOneOrChangeAllFollowing() {
     create();
     long first = entries(cy, "").get(0).getIndex();

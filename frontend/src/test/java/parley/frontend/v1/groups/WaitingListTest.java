@@ -7,6 +7,7 @@ import static parley.frontend.v1.groups.Person.assertRefused;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,46 @@ class WaitingListTest {
     assertThat(read(cy).getOwnChoicesList()).containsExactly(0);
     store.setTime(store.timeMs() + 61_000);
     assertThat(notices(cy, Notification.Kind.SHEET_PLACE_GIVEN)).isOne();
+  }
+
+  @Test
+  void aPlaceIsKeptOnRequestOnlyIfSomebodyWaitsForIt() {
+    ask("");
+    List.of(ann, bob, cy).forEach(this::drive);
+    assertRefused(ErrorReason.STATE_CHANGED, () -> answer(ann, "keep_if_others_wait: true"));
+    assertRefused(
+        ErrorReason.STATE_CHANGED, () -> answer(ann, "choices: 1 keep_if_others_wait: true"));
+
+    answer(cy, "");
+    answer(ann, "choices: 1 keep_if_others_wait: true");
+    assertThat(names()).containsExactlyInAnyOrder("ann [1]", "bob [0]");
+  }
+
+  @Test
+  void aPlaceIsKeptIfSomebodyBeginsToWaitDuringTheCall() {
+    ask("");
+    long own = drive(ann).getSheet().getOwnAnswer();
+    drive(bob);
+    store.holdCommits();
+    Future<Poll> waiting =
+        cy.client()
+            .begin(
+                ParleyGrpc.getAnswerSheetMethod(),
+                "user: 'cy' index: %d people { choices: 0 may_wait: true }".formatted(post));
+    Simulation.runUntil(() -> store.waiting() == 1);
+    Future<Poll> withdrawal =
+        ann.client()
+            .begin(
+                ParleyGrpc.getAnswerSheetMethod(),
+                "user: 'ann' index: %d replaces: %d keep_if_others_wait: true"
+                    .formatted(post, own));
+    Simulation.runUntil(() -> store.waiting() == 2);
+    store.release();
+
+    assertThat(Simulation.finished(waiting)).isDone();
+    assertThatThrownBy(() -> Simulation.finished(withdrawal).get())
+        .hasMessageContaining("somebody waits for option 0");
+    assertThat(names()).containsExactly("ann [0]", "bob [0]", "cy waits 1");
   }
 
   @Test
