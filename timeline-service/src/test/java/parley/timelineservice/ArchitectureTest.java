@@ -38,6 +38,7 @@ import java.util.Timer;
 import java.util.UUID;
 import java.util.WeakHashMap;
 import parley.proto.store.Entry.CommandCase;
+import parley.proto.store.Expected;
 import parley.proto.store.SheetAction;
 import parley.testing.Determinism;
 import parley.testing.Libraries;
@@ -57,7 +58,7 @@ class ArchitectureTest {
 
   /** Generated types that are frozen with the log's formats. */
   private static final DescribedPredicate<JavaClass> LOG_SCHEMA =
-      belongToAnyOf(CommandCase.class, SheetAction.class);
+      belongToAnyOf(CommandCase.class, SheetAction.class, Expected.class);
 
   private static final String STORAGE = "parley.timelineservice.store..";
   private static final String FILES = "parley.timelineservice.store.files";

@@ -531,6 +531,9 @@ class CallErrorTest {
       UpdateCommunity    | rules                | rules { (texts: 'x' ){31} }           | 31 rules are too many: the limit is 30
       UpdateCommunity    | rules.texts          | rules { texts: 'x{501}' }
       SetStaff           | name                 | staff: true
+      SetStaff           | if_state             | name: 'eve' if_state: 99
+      SetStanding        | if_state             | name: 'eve' standing: MEMBER if_state: 99
+      DeleteUser         | if_state             | name: 'ann' if_state: 99
       GetRetention       | group                | group: 'x{65}'
       GetRetentionPreview | group                | days: 1 group: 'x{65}'
       SetRetention       | group                | days: 1 group: 'x{65}'
@@ -567,6 +570,8 @@ class CallErrorTest {
       SetGroupMember     | member               | group: 'g' member: ''
       SetGroupMember     | role                 | group: 'g' member: 'ann' role: REQUESTED
       RemoveGroupMember  | user                 | group: 'g' member: 'ann' user: 'x{65}'
+      SetGroupMember     | if_role              | group: 'g' member: 'ann' if_role: 9
+      RemoveGroupMember  | if_role              | group: 'g' member: 'ann' if_role: 9
       RemoveGroupMember  | group                | member: 'ann' group: ''
       RemoveGroupMember  | member               | group: 'g' member: ''
       ListGroupMembers   | group                | group: ''

@@ -395,6 +395,7 @@ class GateTest {
       400 401 403 400 400 PUT /v1/users/{user}/scheduled/{id}
       401 401 403 404 404 DELETE /v1/users/{user}/scheduled/{id}
       200 200 200 200 200 GET /scheduled
+      200 200 200 200 200 GET /drafts
       200 200 200 200 200 GET /upcoming
       401 401 403 200 200 GET /v1/users/{user}/upcoming
       401 401 403 200 200 GET /v1/users/{user}/upcoming ?forCalendar=true

@@ -106,6 +106,7 @@ public record MemberMethods(Pages pages) {
 
   private SetGroupMemberResponse set(Call call, SetGroupMemberRequest request) {
     NamedUser member = call.user("member", request.getMember());
+    GroupRole ifRole = readIfRole(request.getIfRole());
     GroupRole role =
         switch (request.getRole()) {
           case GROUP_ROLE_UNSPECIFIED, GROUP_MEMBER -> GroupRole.MEMBER;
@@ -117,11 +118,7 @@ public record MemberMethods(Pages pages) {
     Destination to = GroupAccess.manage(call, request.getUser(), group);
     GroupRole before = roleOf(call, group, member);
     boolean keepsHigher = request.getRoleValue() == 0;
-    if (isSettled(
-        request.getIfRoleValue(),
-        member,
-        before,
-        keepsHigher ? before.isMember() : before == role)) {
+    if (isSettled(ifRole, member, before, keepsHigher ? before.isMember() : before == role)) {
       return SetGroupMemberResponse.getDefaultInstance();
     }
     boolean isNew = !before.isMember();
@@ -133,33 +130,38 @@ public record MemberMethods(Pages pages) {
         new Command.SetMembership(
             sender(call, to, member), member.name(), role, keepsHigher, ByteString.EMPTY, told, 0);
     return SetGroupMemberResponse.newBuilder()
-        .setChanged(check(submit(call, command, to, request.getIfRoleValue()), group, member))
+        .setChanged(check(submit(call, command, to, ifRole), group, member))
         .build();
+  }
+
+  /** Returns NONE for a request without this condition. */
+  private static GroupRole readIfRole(parley.proto.v1.GroupRole role) {
+    if (role == parley.proto.v1.GroupRole.UNRECOGNIZED) {
+      throw new InvalidInput("if_role", "if_role can be REQUESTED, GROUP_MEMBER or MANAGER");
+    }
+    return GroupRole.of(role.getNumber());
   }
 
   /**
    * Compares a member's role with a request's {@code if_role}. If they differ, returns true if the
    * member has the wanted role already, and fails otherwise.
    */
-  private static boolean isSettled(int ifRole, NamedUser member, GroupRole role, boolean isWanted) {
-    var seen = parley.proto.v1.GroupRole.forNumber(ifRole);
-    if (seen == null) {
-      throw new InvalidInput(
-          "if_role", "if_role is %d: use REQUESTED, GROUP_MEMBER or MANAGER".formatted(ifRole));
-    }
-    boolean differs = ifRole != 0 && ifRole != role.ordinal();
+  private static boolean isSettled(
+      GroupRole ifRole, NamedUser member, GroupRole role, boolean isWanted) {
+    boolean differs = ifRole != GroupRole.NONE && ifRole != role;
     if (differs && !isWanted) {
       throw CallError.stateChanged(
-          "if_role", "'%s' no longer has the role %s".formatted(member.name(), seen));
+          "if_role", "'%s' no longer has the role %s".formatted(member.name(), ifRole));
     }
     return differs;
   }
 
-  private static CommandResult submit(Call call, Command command, Destination to, int ifRole) {
+  private static CommandResult submit(
+      Call call, Command command, Destination to, GroupRole ifRole) {
     Write write = Write.of(command).to(to).sizedBy("member");
-    return ifRole == 0
+    return ifRole == GroupRole.NONE
         ? call.submit(write)
-        : call.submit(write.expecting(Expected.newBuilder().setRoleValue(ifRole).build()))
+        : call.submit(write.expecting(Expected.newBuilder().setRoleValue(ifRole.ordinal()).build()))
             .failWith(
                 CallError.stateChanged("if_role", "the member's role has just changed"),
                 CommandResult.Kind.CONFLICT);
@@ -215,6 +217,7 @@ public record MemberMethods(Pages pages) {
 
   private RemoveGroupMemberResponse remove(Call call, RemoveGroupMemberRequest request) {
     NamedUser member = call.user("member", request.getMember());
+    GroupRole ifRole = readIfRole(request.getIfRole());
     GroupView group = GroupAccess.find(call, request.getUser(), request.getGroup());
     boolean leaves =
         call.caller().proves(member.name())
@@ -225,7 +228,7 @@ public record MemberMethods(Pages pages) {
     if (!leaves && before == GroupRole.NONE) {
       requireVisible(call, member);
     }
-    if (isSettled(request.getIfRoleValue(), member, before, before == GroupRole.NONE)) {
+    if (isSettled(ifRole, member, before, before == GroupRole.NONE)) {
       return RemoveGroupMemberResponse.getDefaultInstance();
     }
     if (wouldBeAddedAgain(call, group, member)) {
@@ -240,7 +243,7 @@ public record MemberMethods(Pages pages) {
     Command command =
         new Command.SetMembership(sender(call, to, member), member.name(), GroupRole.NONE);
     return RemoveGroupMemberResponse.newBuilder()
-        .setChanged(check(submit(call, command, to, request.getIfRoleValue()), group, member))
+        .setChanged(check(submit(call, command, to, ifRole), group, member))
         .build();
   }
 

@@ -83,7 +83,7 @@ class ModerationTest {
 
     String expected =
         "index: %d user: 'cy' about: 'bob' text: 'Look' posts { index: %d author: 'bob' text: 'An"
-            + " insult' }";
+            + " insult' } deleted_posts: %2$d";
     assertThat(reports())
         .containsExactly(
             (Report) ParleyClient.message(Report.newBuilder(), expected.formatted(index, post)));
