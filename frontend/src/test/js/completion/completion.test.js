@@ -47,6 +47,7 @@ test('staff come first, then exact matches, and matches inside a word last', asy
   meet([{ ...WEBER, displayName: 'Frau Weber (3b)', staff: true }, BEN]);
   assert.equal(PEOPLE.known('Frau Weber').join(), 'a.weber,twin,ben');
   assert.equal(PEOPLE.known('ben').join(), 'ben,reuben');
+  await settle();
   assert.equal(body.querySelector('[data-badge]').textContent, 'Staff');
 });
 

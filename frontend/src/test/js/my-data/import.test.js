@@ -7,10 +7,10 @@ async function open(module) {
   const browser = new Browser();
   const tab = browser.open();
   allowFiles(tab);
-  return { browser, ...(await tab.load(`features/my-data/${module}.js`)) };
+  return { browser, ...(await tab.load(module)) };
 }
 
-const { readCsv, guessKind, rowsOf } = await open('csv');
+const { readCsv, guessKind, rowsOf } = await open('base/csv.js');
 const read = content => readCsv(new Blob([content]));
 const rows = async (content, kind) => rowsOf(await read(content), kind);
 const columns = (items, ...names) => Array.from(items, item => names.map(name => item[name]).join(' '));
@@ -98,7 +98,7 @@ test('refuses empty, binary, damaged and oversized files with the cause', async 
 });
 
 test('names each row without a match, and a stray quote spoils only its own', async () => {
-  const { browser, matchRows } = await open('importer');
+  const { browser, matchRows } = await open('features/my-data/importer.js');
   const matching = matchRows(await rows('"oops\n\nBob@old.test\ngone@x\nann@x', 'blocks'), 'blocks');
   await browser.take().answer({ users: [{ name: 'bob' }, { name: 'ann' }] });
   const { matches, skipped } = await matching;
@@ -109,7 +109,7 @@ test('names each row without a match, and a stray quote spoils only its own', as
 const MATCHES = ['bob', 'eve', 'max'].map((name, i) => ({ line: i + 1, user: { name, id: name }, list: '' }));
 
 test('continues after a refused row, and stops when canceled', async () => {
-  const { browser, importRows } = await open('importer');
+  const { browser, importRows } = await open('features/my-data/importer.js');
   const importing = importRows(MATCHES, 'mutes', done => done < 2);
   await settle();
   await browser.take().answer({ error: 'gone' }, 404);
@@ -119,7 +119,7 @@ test('continues after a refused row, and stops when canceled', async () => {
 });
 
 test('names all remaining rows once no host answers', async () => {
-  const { browser, importRows } = await open('importer');
+  const { browser, importRows } = await open('features/my-data/importer.js');
   const importing = importRows(MATCHES, 'follows', () => true);
   await settle();
   await browser.take().answer({});
@@ -128,7 +128,7 @@ test('names all remaining rows once no host answers', async () => {
 });
 
 test('follows a person, and adds them to the existing list with that title', async () => {
-  const { browser, importRows } = await open('importer');
+  const { browser, importRows } = await open('features/my-data/importer.js');
   const importing = importRows([{ ...MATCHES[0], list: 'Tee' }], 'lists', () => true);
   await browser.take().answer({ lists: [{ id: '7', title: 'Tee' }] });
   for (const expected of ['PUT /v1/users/ann/followees/bob', 'PATCH /v1/users/ann/lists/7']) {
@@ -140,7 +140,7 @@ test('follows a person, and adds them to the existing list with that title', asy
 });
 
 test('asks to follow a locked account, and reports that the row waits', async () => {
-  const { browser, importRows } = await open('importer');
+  const { browser, importRows } = await open('features/my-data/importer.js');
   const user = { ...MATCHES[0].user, locked: true };
   const importing = importRows([{ ...MATCHES[0], user, list: 'Tee' }], 'lists', () => true);
   await browser.take().answer({ lists: [{ id: '7', title: 'Tee' }] });
@@ -155,7 +155,7 @@ for (const [kind, column, expected] of [
   ['mutes', 'Hide notifications', ['muted/bob?keepNotifications=true', 'muted/eve']],
 ]) {
   test(`imports the column "${column}"`, async () => {
-    const { browser, importRows } = await open('importer');
+    const { browser, importRows } = await open('features/my-data/importer.js');
     const found = await rows(`Account address,${column}\nbob@x,FALSCH\neve@x,true`, kind);
     const matches = found.map(row => ({ ...row, user: { name: row.name } }));
     const importing = importRows(matches, kind, () => true);

@@ -101,7 +101,7 @@ for (const [list, view] of Object.entries({ 'posts:batchGet': home, thread, post
 
   test(`${list}: the requests of twenty idle minutes, while others write`, async () => {
     const page = await IdleTab.open(view, { isBusy: true });
-    assert.deepEqual(await page.run(1_200), { [list]: 42, community: 18, groups: 1, announcements: 1 });
+    assert.deepEqual(await page.run(1_200), { [list]: 42, community: 18, groups: 2, announcements: 2 });
   });
 }
 

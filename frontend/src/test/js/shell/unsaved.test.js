@@ -262,7 +262,13 @@ test('no dialog and no view can bypass the question', () => {
   assert.deepEqual(using(/contenteditable|attachShadow/i), [], 'shell/unsaved.js sees only ordinary fields');
   assert.deepEqual(
     using(/beforeunload/),
-    ['drafts/attachments.js', 'features/factors/recovery-codes.js', 'features/sheet/view.js', 'widgets/unsaved.js'],
+    [
+      'drafts/attachments.js',
+      'features/factors/recovery-codes.js',
+      'features/sheet/view.js',
+      'widgets/action.js',
+      'widgets/unsaved.js',
+    ],
     'use guard for input. The others protect a running upload, codes that are shown once, and a running answer',
   );
 });

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,6 +31,10 @@ import parley.client.ServerAddress;
  * who acts before going anywhere starts at Home.
  */
 final class Reader implements AutoCloseable {
+  private static final Duration DOUBLE_TAP = Duration.ofMillis(500);
+
+  private long lastTapNanos = System.nanoTime() - DOUBLE_TAP.toNanos();
+
   /**
    * Reads the timeline from its top to its end, as fast as the page shows it, and tells what stood
    * there. What is not in order, or twice in the page, is an error.
@@ -450,12 +455,24 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
               }
               return false;
             }
-            element.click();
-            return true;
+            return tap(element);
           } catch (StaleElementReferenceException | NoSuchElementException e) {
             return false; // the page is drawing
           }
         });
+  }
+
+  /** Returns false if the page has taken the click for the second half of a double tap. */
+  private boolean tap(WebElement element) {
+    boolean isQuick = System.nanoTime() - lastTapNanos < DOUBLE_TAP.toNanos();
+    if (isQuick) {
+      run(
+          "window.isTapIgnored = true;"
+              + " document.addEventListener('click', () => window.isTapIgnored = false, true)");
+    }
+    element.click();
+    lastTapNanos = System.nanoTime();
+    return !isQuick || !run("return window.isTapIgnored === true").equals(true);
   }
 
   WebElement await(String selector) {

@@ -268,6 +268,8 @@ export function explain(reason, metadata) {
       return t('The server has no room for this. Tell an administrator.');
     case 'GROUP_LIMIT_REACHED':
       return t('The group is full, or the account is in too many groups.');
+    case 'STATE_CHANGED':
+      return t('This has changed in the meantime. Check it, and try again.');
     case 'DELETION_UNDONE':
       return t('The deletion was undone.');
     case 'POLL_HAS_VOTES':
