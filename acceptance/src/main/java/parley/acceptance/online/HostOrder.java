@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import parley.acceptance.cluster.LocalCluster;
 
-/** The failover rules of the web UI's {@code transport/call.js}, for one tab. Thread-safe. */
+/** The failover rules of the web UI's {@code transport/hosts.js}, for one tab. Thread-safe. */
 final class HostOrder {
   static final int ANSWER_S = 8;
 

@@ -6,8 +6,9 @@ import java.util.Map;
 import parley.acceptance.cluster.LocalCluster;
 
 /**
- * The stream of a visible browser tab, as {@code transport/call.js} and {@code store/inbox.js} hold it. It is
- * complete when it has an inbox count, which it may keep from its previous connection.
+ * The stream of a visible browser tab, as {@code transport/stream.js} and {@code store/inbox.js}
+ * hold it. It is complete when it has an inbox count, which it may keep from its previous
+ * connection.
  *
  * <p>Any host but the one that served the page is another origin, so the browser first sends a CORS
  * preflight. It caches the answer by URL, and the URL contains the cursor.

@@ -300,7 +300,8 @@ interface Browsers extends Scenario {
   @Test
   default void viewsLoadOnDemandAndOpenAfterTheHostOfThePageIsGone() {
     String hasSettings =
-        "return performance.getEntries().some(one => one.name.endsWith('/features/settings/view.js'))";
+        "return performance.getEntries().some(one =>"
+            + " one.name.endsWith('/features/settings/view.js'))";
     String own = hosts().web(1).toString();
     try (Reader visitor = Reader.open(Browser.FULL, hosts().web(1), PATIENCE)) {
       visitor.await("main h1");
@@ -459,7 +460,7 @@ interface Browsers extends Scenario {
       // A view whose answer comes just after the page was left asks for another stream.
       wanderer.runAsync(
           """
-          const { watch } = await import('/transport/call.js');
+          const { watch } = await import('/transport/stream.js');
           const late = () => watch('/v1/users/wanderer/home/events', {}, { event() {}, lost() {} });
           addEventListener('pagehide', () => setTimeout(late), { once: true });
           """);
@@ -810,8 +811,9 @@ return arguments[0]
                   """
                   const { Feed } = await import('/widgets/feed.js');
                   const { postElement } = await import('/features/post/post.js');
+                  const { learnText } = await import('/store/posts.js');
                   const post = index =>
-                      ({ index, author: 'a', text: String(index), createTime: new Date(index * 6e4).toISOString() });
+                      learnText({ index, author: 'a', text: String(index), createTime: new Date(index * 6e4).toISOString() });
                   const shown = feed => [...feed.element.querySelectorAll('.text, .line')]
                       .map(part => part.matches('.line') ? 'line' : part.textContent).join(' ');
                   const read = async (pages, use, place) => {

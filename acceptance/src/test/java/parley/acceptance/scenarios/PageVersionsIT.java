@@ -150,7 +150,7 @@ class PageVersionsIT {
   }
 
   private static void open(Reader reader, String path) {
-    reader.runAsync("(await import('/transport/session.js')).tell('open', arguments[0]);", path);
+    reader.runAsync("(await import('/base/events.js')).tell('open', arguments[0]);", path);
   }
 
   private static void awaitSaved(Reader reader) {

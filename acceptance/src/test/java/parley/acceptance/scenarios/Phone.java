@@ -89,7 +89,8 @@ final class Phone implements AutoCloseable {
 
   /** Changes the view, as a link does. */
   Phone open(String path) {
-    assertThat(reader.runAsync("(await import('/transport/session.js')).tell('open', arguments[0])", path))
+    assertThat(
+            reader.runAsync("(await import('/base/events.js')).tell('open', arguments[0])", path))
         .isNull();
     return this;
   }

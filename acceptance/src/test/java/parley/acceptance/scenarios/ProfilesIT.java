@@ -33,7 +33,8 @@ class ProfilesIT extends SingleHost {
   /** Posts one picture, and then a text without one. */
   private static final String POST_PICTURE_AND_TEXT =
       """
-      const { call, upload } = await import('/transport/call.js');
+      const { call } = await import('/transport/call.js');
+      const { upload } = await import('/transport/upload.js');
       const file = await (await fetch('/icon-192.png')).blob();
       const { id } = await upload('/v1/users/ben/pictures', file, { progress() {}, signal: new AbortController().signal });
       const pictures = [{ id, description: 'A logo' }];

@@ -85,7 +85,7 @@ final class Reader implements AutoCloseable {
     this.origin = origin;
     this.progressWait = progressWait;
     if (!browser.savesPage()) {
-      // offline/save.js waits for this lock, which is never released.
+      // transport/saved-page.js waits for this lock, which is never released.
       prepare("navigator.locks?.request('saved-page', () => new Promise(() => {}));");
     }
   }
@@ -553,7 +553,8 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
 
   /**
    * Runs the body of an async function in the page, which may import the page's modules. An import
-   * such as {@code import('/transport/call.js')} gets the page's own instance, from the folder of its version.
+   * such as {@code import('/transport/call.js')} gets the page's own instance, from the folder of
+   * its version.
    */
   Object runAsync(String script, Object... arguments) {
     return page()

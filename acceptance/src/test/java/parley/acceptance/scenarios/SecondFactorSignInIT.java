@@ -158,7 +158,10 @@ class SecondFactorSignInIT extends SingleHost {
   }
 
   private static Phone signOut(Phone phone) {
-    assertThat(phone.reader().runAsync("await (await import('/features/entrance/sign-out.js')).signOut()"))
+    assertThat(
+            phone
+                .reader()
+                .runAsync("await (await import('/features/entrance/sign-out.js')).signOut()"))
         .isNull();
     return phone;
   }

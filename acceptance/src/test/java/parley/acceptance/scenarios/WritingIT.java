@@ -395,7 +395,8 @@ class WritingIT extends SingleHost {
             String.valueOf(
                     ann.reader()
                         .runAsync(
-                            "return (await import('/transport/call.js')).call('GET', arguments[0])", list))
+                            "return (await import('/transport/call.js')).call('GET', arguments[0])",
+                            list))
                 .contains("Picture in " + place));
   }
 

@@ -185,7 +185,8 @@ class YearEndIT {
     family.reader().saveDownloadsIn(downloads);
     family.submit();
     Path page = awaitArchive("family1");
-    assertThat(family.reader().runAsync("return (await import('/transport/session.js')).token()")).isNull();
+    assertThat(family.reader().runAsync("return (await import('/transport/session.js')).token()"))
+        .isNull();
     family.reader().openFile(page);
     family.shows("article p", "<b>Goodbye</b>").checkDocument("archive");
   }

@@ -21,7 +21,9 @@ class PageAssetsTest {
   @Test
   void signUpSheetsAndTheirStylesLoadOnDemand() {
     assertThat(ASSETS.find("features/sheet/sheet.css")).isPresent();
-    assertThat(ASSETS.link(WebSources.text(PageAssets.PAGE))).doesNotContain("/sheet/");
+    assertThat(ASSETS.link(WebSources.text(PageAssets.PAGE)))
+        .containsOnlyOnce("features/sheet/")
+        .contains("features/sheet/register.js");
     assertThat(WebSources.text(PageAssets.STYLES)).doesNotContain("sheet/");
   }
 
@@ -35,7 +37,13 @@ class PageAssetsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"index.html", "features/post/post.css", "features/group/view.js", "shell/boot.js", "i18n/ar.json"})
+      strings = {
+        "index.html",
+        "features/post/post.css",
+        "features/group/view.js",
+        "shell/boot.js",
+        "i18n/ar.json"
+      })
   void anyChangeIsAnotherVersion(String changed) {
     PageAssets other =
         new PageAssets(path -> WebSources.text(path) + (path.equals(changed) ? ";" : ""));

@@ -173,7 +173,9 @@ class WebTest {
 
   @Test
   void viewsNeedTheirVersionButTheModulesOfOtherPagesDoNot() throws Exception {
-    for (String view : List.of("/entrance.js", "/features/cluster/view.js", "/shell/reading.js")) {
+    for (String view :
+        List.of(
+            "/features/entrance/sign-in.js", "/features/cluster/view.js", "/shell/reading.js")) {
       assertThat(caching(view)).as(view).isEqualTo("404 no-store");
     }
     for (String shared :

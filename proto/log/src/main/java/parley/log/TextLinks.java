@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds web addresses, @names and #tags in a text, in all scripts. {@code widgets/links.js} on the page
- * does the same. Both are tested with the examples in {@code links.txt}. Stateless and thread-safe.
+ * Finds web addresses, @names and #tags in a text, in all scripts. {@code widgets/links.js} on the
+ * page does the same. Both are tested with the examples in {@code links.txt}. Stateless and
+ * thread-safe.
  */
 public final class TextLinks {
 

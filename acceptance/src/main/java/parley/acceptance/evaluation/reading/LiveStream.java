@@ -32,7 +32,7 @@ import parley.client.ServerAddress;
 
 /**
  * One user's live stream, from a loopback address of its own. After a failure it tries the next
- * host, with the pauses of the page's {@code transport/call.js}. On its event loop only.
+ * host, with the pauses of the page's {@code transport/stream.js}. On its event loop only.
  */
 public final class LiveStream {
   private static final String MARK = "Post number ";

@@ -68,7 +68,8 @@ class NotificationKindTest {
       mode = Mode.EXCLUDE,
       names = {"KIND_UNSPECIFIED", "UNRECOGNIZED", "MESSAGE", "QUOTED"})
   void theWebUiAsksForEachKindAndWordsIt(Kind kind) throws IOException {
-    assertThat(script("features/notification/view.js")).containsAnyOf("'" + kind + "'", " " + kind + ":");
+    assertThat(script("features/notification/lines.js"))
+        .containsAnyOf("'" + kind + "'", " " + kind + ":");
     if (NotificationKind.of(kind).is(NotificationKind.Trait.ON_REQUEST)) {
       assertThat(script("store/inbox.js")).contains("'" + kind + "'");
     }
