@@ -63,6 +63,7 @@ class CalendarIT extends SingleHost {
     ann.load("/")
         .has("main h1")
         .tap("[data-menu]")
+        .has(".bar > [href='/upcoming']:not([hidden])")
         .tap("#more [href='/upcoming']:not([hidden])")
         .has("[data-upcoming]")
         .checkDocument("upcoming");

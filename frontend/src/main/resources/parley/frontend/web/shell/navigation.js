@@ -101,11 +101,13 @@ follow(
       : document.documentElement.removeAttribute('data-theme'),
 );
 // `features/upcoming/link.js` finds that out.
-follow(
-  navigation,
-  () => !recall('hasUpcoming'),
-  isEmpty => part('#navigation [href="/upcoming"]').toggleAttribute('hidden', isEmpty),
-);
+for (const link of document.querySelectorAll('[href="/upcoming"]')) {
+  follow(
+    link,
+    () => !recall('hasUpcoming'),
+    isEmpty => link.toggleAttribute('hidden', isEmpty),
+  );
+}
 
 for (const element of document.querySelectorAll('.brand img, link[rel$=icon]')) {
   const attribute = element.matches('img') ? 'src' : 'href';
