@@ -150,8 +150,6 @@ export function explain(reason, metadata) {
       return t('This file can’t be attached. Save it in a common format, such as PDF, without a password.');
     case 'INVALID_FILE_NAME':
       return t('Give the file a shorter name, without slashes or invisible characters.');
-    case 'TIMED_OUT':
-      return t('The server didn’t answer in time. Check whether it worked before you try again.');
     case 'POST_NOT_FOUND':
     case 'POLL_NOT_FOUND':
       return t('This post is no longer available.');
@@ -347,6 +345,7 @@ export function explain(reason, metadata) {
     case 'ERROR_REASON_UNSPECIFIED':
       return t('Something went wrong on the server. If this happens again, tell an administrator.');
     case 'HOSTS_UNAVAILABLE':
+    case 'TIMED_OUT': // `call` has other words for a write, which may have worked
       return t('Can’t reach Parley right now. Please try again.');
     case 'SIGN_IN_REQUIRED':
       return t('Sign in to do this.');

@@ -147,6 +147,7 @@ const isFinal = ({ status, needsNewerHost }, { limited }) =>
 async function send(method, address, options) {
   const { patience = 30_000, proving, isWanted = () => true } = options;
   const end = Date.now() + patience;
+  let mayHaveWorked = false;
   for (let attempt = 0; ; attempt++) {
     if (!isWanted()) {
       throw new Error('The call is no longer wanted.');
@@ -169,10 +170,15 @@ async function send(method, address, options) {
         }
         throw error;
       }
+      mayHaveWorked ||= method !== 'GET' && error instanceof Refused && error.reason === 'TIMED_OUT';
     }
     leaveHost(base);
     if (Date.now() > end) {
-      throw new Error(t('Can’t reach Parley right now. Please try again.'));
+      throw new Error(
+        mayHaveWorked
+          ? t('The server didn’t answer in time. Check whether it worked before you try again.')
+          : t('Can’t reach Parley right now. Please try again.'),
+      );
     }
     await pause(attempt);
   }

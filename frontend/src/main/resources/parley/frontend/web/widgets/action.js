@@ -6,37 +6,42 @@ import { isFault } from '../base/async.js';
 import { observe } from '../base/follow.js';
 import { t } from '../i18n/translate.js';
 import { writes } from '../transport/call.js';
-import { h, say } from './dom.js';
+import { h, say, topDialog } from './dom.js';
 
 const DOUBLE_TAP_MS = 500;
 const DOUBLE_TAP_PX = 24;
 /** A quick write needs no notice. */
 const NOTICE_MS = 400;
 
-/** @type {MouseEvent | undefined} */
+/** @type {Event | undefined} the last click, or press of a key */
 let lastTap;
-/** @type {MouseEvent | undefined} */
-let heldTap;
+/** @type {{tap: any, focused: Element | null} | undefined} */
+let held;
 
-/** Ignores the second half of a double tap, whatever the first one has put under the finger. */
+/** Ignores the second half of a double tap, whatever the first one has put under the finger or the focus. */
 export function holdTap() {
-  heldTap = lastTap;
+  held = lastTap && { tap: lastTap, focused: document.activeElement };
 }
 
-/** @param {MouseEvent} tap */
-function onTap(tap) {
-  if (!tap.detail) {
-    return; // a key or a script
+/** @param {any} tap a click, or a press of a key. A key that stays down is one press, however long */
+function isSecondHalf(tap) {
+  if (!held || tap.key !== held.tap.key) {
+    return false;
   }
-  const isSecond =
-    heldTap &&
-    tap.timeStamp - heldTap.timeStamp < DOUBLE_TAP_MS &&
-    Math.hypot(tap.clientX - heldTap.clientX, tap.clientY - heldTap.clientY) < DOUBLE_TAP_PX;
-  if (isSecond) {
+  const isQuick = tap.timeStamp - held.tap.timeStamp < DOUBLE_TAP_MS;
+  return tap.key
+    ? ['Enter', ' '].includes(tap.key) && (tap.repeat || (isQuick && tap.target === held.focused))
+    : isQuick && Math.hypot(tap.clientX - held.tap.clientX, tap.clientY - held.tap.clientY) < DOUBLE_TAP_PX;
+}
+
+/** @param {Event} tap */
+function onTap(tap) {
+  if (isSecondHalf(tap)) {
     tap.preventDefault();
     tap.stopImmediatePropagation();
   } else {
     lastTap = tap;
+    held = undefined;
   }
 }
 
@@ -87,6 +92,13 @@ export function actionButton(action, label, work, attributes) {
 const notice = h('p', { id: 'saving', role: 'status' });
 let noticeTimer = 0;
 
+/** Keeps "Saving…" in sight. Call it when a dialog has opened or closed. */
+export function placeNotice() {
+  if (writes.running) {
+    (topDialog() ?? document.body).append(notice);
+  }
+}
+
 /** @param {Event} event */
 const askBeforeLeaving = event => event.preventDefault();
 
@@ -96,11 +108,11 @@ observe(
     (isSaving ? addEventListener : removeEventListener)('beforeunload', askBeforeLeaving);
     clearTimeout(noticeTimer);
     notice.replaceChildren();
+    placeNotice();
     if (isSaving) {
-      // A modal dialog covers the rest of the page, and hides it from screen readers.
-      ([...document.querySelectorAll('dialog[open]')].at(-1) ?? document.body).append(notice);
       noticeTimer = setTimeout(() => notice.append(t('Saving…')), NOTICE_MS);
     }
   },
 );
-addEventListener('click', onTap, { capture: true });
+addEventListener('click', event => event.detail && onTap(event), { capture: true }); // not by a key or a script
+addEventListener('keydown', onTap, { capture: true });

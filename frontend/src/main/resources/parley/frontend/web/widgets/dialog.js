@@ -1,10 +1,10 @@
 /** Dialogs, which never discard input without a question. */
 import { soon } from '../base/async.js';
 import { t } from '../i18n/translate.js';
-import { holdTap } from './action.js';
+import { holdTap, placeNotice } from './action.js';
 import { h } from './dom.js';
 import { form } from './form.js';
-import { discardUnsaved, hasUnsaved, savesEnded } from './unsaved.js';
+import { discardUnsaved, hasUnsaved, review, savesEnded } from './unsaved.js';
 
 /** Closes a dialog as Escape does, so unsaved input gets a question. @param {HTMLDialogElement} dialog */
 export function dismiss(dialog) {
@@ -63,6 +63,13 @@ function isBeside(dialog, { target, clientX, clientY }) {
   return target === dialog && (clientX < left || clientX > right || clientY < top || clientY > bottom);
 }
 
+/** Runs after a dialog has opened or closed. */
+function onToggle() {
+  holdTap();
+  placeNotice();
+  review(); // its content may be guarded
+}
+
 /**
  * Opens a dialog. `closed` resolves with the button that closed it. The dialog then leaves the page.
  * If it has unsaved input, only its `close` method and a button with a value close it without a question.
@@ -91,7 +98,7 @@ export function openDialog(label, ...content) {
 
   document.body.append(dialog);
   dialog.showModal();
-  holdTap();
+  onToggle();
   const closed = new Promise(resolve =>
     dialog.addEventListener('close', () => {
       if (isForced) {
@@ -99,8 +106,8 @@ export function openDialog(label, ...content) {
         dialog.showModal();
         closeIfWanted();
       } else {
-        holdTap();
         dialog.remove();
+        onToggle();
         resolve(dialog.returnValue);
       }
     }),
@@ -160,13 +167,13 @@ export async function sure(question, explanation, action) {
  * @param {unknown} question
  * @param {unknown[]} fields
  * @param {unknown} button
- * @param {(values: any, isOpen: () => boolean) => Promise<unknown>} action
+ * @param {(values: any, isOpen: () => boolean) => unknown} action
  */
 export async function ask(question, fields, button, action, look = 'danger', refusal = t('Cancel')) {
   const heading = h('h2', {}, question);
   let outcome = Promise.resolve(false);
   const element = form([heading, ...fields], button, async values => {
-    const running = action(values, () => dialog.open);
+    const running = Promise.resolve(action(values, () => dialog.open));
     outcome = running.then(
       () => true,
       () => false,

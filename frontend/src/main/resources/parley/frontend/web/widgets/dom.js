@@ -70,10 +70,14 @@ export function setText(element, text) {
   }
 }
 
+/** A modal dialog covers the rest of the page, and hides it from screen readers. */
+export const topDialog = () => [...document.querySelectorAll('dialog[open]')].at(-1);
+
 let silence = 0;
+const echo = h('p', { class: 'said', role: 'alert' });
 
 /**
- * Shows a short message for some seconds.
+ * Shows a short message for some seconds. An open dialog shows a copy, which ends with it.
  *
  * @param {any} message a text, or an array of texts and elements
  * @param {boolean} [unseen] whether only screen readers get it, because others see the change itself
@@ -83,7 +87,13 @@ export function say(message, unseen = false) {
   status.classList.toggle('unseen', unseen);
   clearTimeout(silence);
   status.replaceChildren(...[message].flat());
-  silence = setTimeout(() => status.replaceChildren(), 3000 + 60 * status.textContent.length);
+  echo.remove();
+  if (status.textContent) {
+    echo.textContent = status.textContent;
+    echo.classList.toggle('unseen', unseen);
+    topDialog()?.append(echo);
+    silence = setTimeout(() => say([]), 3000 + 60 * status.textContent.length);
+  }
 }
 
 /** @param {number} [number] */

@@ -1,7 +1,7 @@
 /** Forms that save through {@link act}, and their fields. */
 import { t } from '../i18n/translate.js';
 import { act, problemText } from './action.js';
-import { h } from './dom.js';
+import { h, say } from './dom.js';
 import { saving } from './unsaved.js';
 
 /** Creates a checkbox or a radio button with its label. @param {Record<string, unknown>} attributes @param {unknown[]} label */
@@ -72,6 +72,9 @@ export function form(fields, button, action) {
 
   /** @param {{field?: string}} error */
   function showError(error) {
+    if (!element.isConnected) {
+      return say(problemText(error)); // the reader has left while it was saving
+    }
     const input = [...element.elements].find(({ name }) => name && name === error.field);
     const above = input?.closest('.field') ? input : input?.closest('fieldset, .choice');
     if (above) {

@@ -1,13 +1,14 @@
 /** Saves each choice of the settings as soon as the reader makes it. */
 
 import { t } from '../i18n/translate.js';
+import { holdTap, problemText } from './action.js';
 import { say } from './dom.js';
 
 /** @typedef {Record<string, boolean | string | undefined>} Values by the names of the controls. False and '' may be absent */
 
 /**
  * Shows saved values in the checkboxes and selects of an element, and saves each change. Changes take turns, so the
- * last one wins. After that, the controls show what is saved, also if a change has failed.
+ * last one wins, but a double tap is one change. After that, the controls show what is saved, also after a failure.
  *
  * @param {HTMLElement} element
  * @param {Values} saved
@@ -38,7 +39,7 @@ export function savingAtOnce(element, saved, save, draw) {
         say(t('Saved'));
       }
     } catch (error) {
-      say(/** @type {Error} */ (error).message);
+      say(problemText(error));
     }
     if (--waiting === 0) {
       show();
@@ -47,6 +48,7 @@ export function savingAtOnce(element, saved, save, draw) {
 
   element.addEventListener('change', ({ target }) => {
     const { name, type, checked, value } = /** @type {HTMLInputElement} */ (target);
+    holdTap();
     waiting++;
     turn = turn.then(() => store({ [name]: type === 'checkbox' ? checked : value }));
   });
