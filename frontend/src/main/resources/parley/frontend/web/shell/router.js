@@ -29,7 +29,7 @@ const importReading = onDemand(() => {
 const KEPT_VIEWS = 8;
 const RESTING_MS = 200;
 /** These views are useful without a host. */
-const OFFLINE_PATHS = ['/', '/login', '/settings'];
+const OFFLINE_PATHS = ['/', '/drafts', '/login', '/settings'];
 
 export const main = /** @type {HTMLElement} */ (document.querySelector('main'));
 /** @type {Map<string, View>} by address, for the back button. The last one shown is at the end */

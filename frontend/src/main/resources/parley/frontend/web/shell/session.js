@@ -3,7 +3,7 @@ import { hear, tell } from '../base/events.js';
 import { observe } from '../base/follow.js';
 import { t } from '../i18n/translate.js';
 import { access, community } from '../store/community.js';
-import { me, setSession } from '../transport/session.js';
+import { expireSession, me } from '../transport/session.js';
 import { say } from '../widgets/dom.js';
 import { whenSaved } from '../widgets/unsaved.js';
 import { changeReader, go, madeFor } from './router.js';
@@ -14,7 +14,7 @@ function expired() {
   const name = me();
   if (name) {
     const waited = community.standing === 'WAITING';
-    setSession();
+    expireSession();
     say(
       waited
         ? t('You were signed out. Your request may have been declined.')

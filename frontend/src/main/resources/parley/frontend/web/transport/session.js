@@ -3,6 +3,8 @@ import { tell } from '../base/events.js';
 import { changed } from '../base/follow.js';
 import { onElsewhere, recall, remember } from '../base/storage.js';
 
+const KEPT_MS = 7 * 24 * 60 * 60_000;
+
 let session = recall('session');
 
 /** Returns the name of the signed-in user, or undefined. */
@@ -34,13 +36,21 @@ export async function hasEnded(used) {
   return used === token();
 }
 
-/** Signs a user in, or out if there is no name. */
-export function setSession(name, token) {
-  session = name ? { name, token } : null;
+function changeSession(next) {
+  session = next;
   remember('session', session);
   tell('session');
   changed();
 }
+
+/** Signs a user in, or out if there is no name. */
+export const setSession = (name, token) => changeSession(name ? { name, token } : null);
+
+/** Signs out a user who has not asked for it. That user stays the {@link keeper} for a while. */
+export const expireSession = () => changeSession({ keptFor: me(), keptUntil: Date.now() + KEPT_MS });
+
+/** Returns the only user whose private data this browser may keep, or undefined. */
+export const keeper = () => me() ?? (session?.keptUntil > Date.now() ? session.keptFor : undefined);
 
 /** Gives the signed-in user another token. This tab keeps its views. */
 export function replaceToken(token) {

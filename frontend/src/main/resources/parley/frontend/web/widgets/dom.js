@@ -155,6 +155,34 @@ export function setChildren(parent, children) {
   });
 }
 
+/** @type {WeakMap<Element, {id: unknown, json: string}>} */
+const rows = new WeakMap();
+
+/**
+ * Gives a list one row for each value. A row stays until its value changes. If it has the focus then, the focus moves to
+ * the row with the same `id`, or else to the one in its place.
+ *
+ * @template {{id?: unknown}} T
+ * @param {Element} list
+ * @param {T[]} values
+ * @param {(value: T) => HTMLElement} create
+ */
+export function setRows(list, values, create) {
+  const before = /** @type {HTMLElement[]} */ ([...list.children]);
+  const at = before.findIndex(row => row.contains(document.activeElement));
+  const after = values.map(value => {
+    const json = JSON.stringify(value);
+    const row = before.find(row => rows.get(row)?.json === json) ?? create(value);
+    rows.set(row, { id: value.id, json });
+    return row;
+  });
+  setChildren(list, after);
+  if (at >= 0 && !list.contains(document.activeElement)) {
+    const same = after.find(row => rows.get(row)?.id === rows.get(before[at])?.id);
+    (same ?? after[at] ?? after.at(-1) ?? document.querySelector('h1'))?.focus({ preventScroll: true });
+  }
+}
+
 /**
  * Creates elements with a module that loads on demand. Once it has loaded, they are there at once. Until then, a
  * placeholder stands in, and shows a failure.

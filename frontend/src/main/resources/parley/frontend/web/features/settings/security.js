@@ -4,7 +4,7 @@ import { dayOf } from '../../base/text.js';
 import { rich, t } from '../../i18n/translate.js';
 import { community } from '../../store/community.js';
 import { call, path, unlessGone } from '../../transport/call.js';
-import { me, renewing, setSession, token } from '../../transport/session.js';
+import { expireSession, me, renewing, token } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { h, say } from '../../widgets/dom.js';
 import { field, form } from '../../widgets/form.js';
@@ -30,7 +30,7 @@ async function signInAgain(name, password) {
     await signIn(name, password, t('Your new password is set.'));
     say(t('Password changed'));
   } catch {
-    setSession();
+    expireSession();
     say(t('Password changed. Sign in with your new password.'));
     tell('login', name);
   }
