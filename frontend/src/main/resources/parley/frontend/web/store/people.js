@@ -13,6 +13,9 @@ import { Table } from './table.js';
  *   `mutedAt` and `goneAt` are the ticks at which the page has learnt of a mute, and of a block or a deletion
  */
 
+/** The fields of a Person that depend on the viewer. */
+const RELATIONS = /Viewer$|^mute|^(goneAt|relationship|isComplete)$/;
+
 /** @type {Table<Person>} */
 const people = new Table(async names => {
   const response = await call('GET', `/v1/users:batchGet${query({ names, viewer: me() })}`);
@@ -57,6 +60,14 @@ export function learnPeople(response, users = []) {
   for (const user of users) {
     const { mutedAt, goneAt, relationship } = knownOf(user.name);
     store({ ...user, mutedAt, goneAt, relationship, isComplete: true }, knownAt(response));
+  }
+}
+
+/** Stores users that were loaded without a viewer, but whole. The reader's relations stay. @param {object} response @param {Person[]} users */
+export function learnMembers(response, users) {
+  for (const user of users) {
+    const kept = Object.entries(knownOf(user.name)).filter(([field]) => RELATIONS.test(field));
+    people.put(user.name, { ...user, ...Object.fromEntries(kept) }, knownAt(response));
   }
 }
 

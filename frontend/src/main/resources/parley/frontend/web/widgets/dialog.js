@@ -22,7 +22,9 @@ export function cancelButton(label = t('Cancel')) {
 /** Returns the open dialogs, ending with the one on top. */
 export const openDialogs = () => [...document.querySelectorAll('dialog')].filter(dialog => dialog.hasAttribute('open'));
 
-export const confirmDiscarding = () => sure(t('Discard your changes?'), t('They aren’t saved.'), t('Discard'));
+/** @param {DOMStringMap} [words] the `data-question` and `data-loss` of a guarded element that has no input */
+export const confirmDiscarding = ({ question = t('Discard your changes?'), loss = t('They aren’t saved.') } = {}) =>
+  sure(question, loss, t('Discard'));
 
 const asked = new WeakSet();
 
@@ -40,7 +42,7 @@ export async function mayDiscard(scope) {
   await Promise.race([savesEnded(), soon()]);
   let isAllowed = !hasUnsaved(scope);
   if (!isAllowed) {
-    const answer = confirmDiscarding();
+    const answer = confirmDiscarding(/** @type {HTMLElement | null} */ (scope.querySelector('[data-loss]'))?.dataset);
     const question = openDialogs().at(-1);
     savesEnded().then(() => hasUnsaved(scope) || question?.close('yes'));
     isAllowed = await answer;
