@@ -8,26 +8,7 @@ import { call, pages, path, query } from '../transport/call.js';
 import { me, token } from '../transport/session.js';
 import { everyMinute } from './scheduler.js';
 
-/**
- * A Group of parley.proto.
- *
- * @typedef {object} Group
- * @property {string} name
- * @property {string} [displayName]
- * @property {string} [about]
- * @property {boolean} [closed]
- * @property {boolean} [managersOnly]
- * @property {number} [memberCount]
- * @property {'GROUP_ROLE_UNSPECIFIED' | 'REQUESTED' | 'GROUP_MEMBER' | 'MANAGER'} [role]
- * @property {boolean} [notify]
- * @property {boolean} [hideFromHome]
- * @property {string} [readIndex]
- * @property {number} [unreadCount]
- * @property {number} [requestCount]
- * @property {string[]} [managers]
- * @property {boolean} [needsManager]
- * @property {boolean} [onlyManager]
- */
+/** @typedef {Record<string, any> & {name: string}} Group a Group of parley.proto */
 
 /** All members get a post at the same moment, so each waits for a random part of this before asking for the count. */
 const SPREAD_MS = 3_000;
@@ -57,12 +38,14 @@ export const hasRole = group => isMember(group) || group?.role === 'REQUESTED';
 /** @param {Group} [group] */
 export const mayPost = group => (group?.managersOnly ? isManager(group) : isMember(group));
 
-/** @param {Group} group */
+/** @param {Group} group @returns {string} */
 export const titleOf = group => group.displayName || group.name;
 
+/** @param {Group} a @param {Group} b */
+export const byTitle = (a, b) => titleOf(a).localeCompare(titleOf(b), undefined, { numeric: true });
+
 /** Returns the reader's groups and requests, in alphabetical order. */
-export const myGroups = () =>
-  [...groups.values()].sort((a, b) => titleOf(a).localeCompare(titleOf(b), undefined, { numeric: true }));
+export const myGroups = () => [...groups.values()].sort(byTitle);
 
 /** Returns whether the reader has groups. Until a host answers, it goes by the last visit. */
 export const hasGroups = () => groups.size > 0 || (!isLoaded && Boolean(recall('hasGroups')));
@@ -101,10 +84,11 @@ function replace(list) {
   }
 }
 
-async function load() {
+/** Loads all groups of the community. @param {{mine?: boolean}} [filter] */
+export async function allGroups(filter) {
   /** @type {Group[]} */
   const list = [];
-  for await (const page of pages('/v1/groups', { mine: true })) {
+  for await (const page of pages('/v1/groups', filter)) {
     list.push(...(page.groups ?? []));
   }
   return list;
@@ -114,7 +98,7 @@ async function load() {
 export const refreshGroups = inTurn(async () => {
   const asked = version;
   isStale = false;
-  const list = token() ? await load().catch(() => undefined) : [];
+  const list = token() ? await allGroups({ mine: true }).catch(() => undefined) : [];
   isStale ||= !list;
   if (list && asked === version) {
     replace(list);
@@ -155,20 +139,23 @@ export async function join(name, invitation) {
 }
 
 /**
- * Ends a membership or a request.
+ * Gives a person a role. Without `roles`, it adds the person, and never demotes.
  *
  * @param {string} name
  * @param {string} member
+ * @param {{role?: string, ifRole?: string}} [roles] `ifRole` is the one that the page has shown
  */
-export async function removeMember(name, member) {
-  await call('DELETE', path`/v1/groups/${name}/members/${member}` + query({ user: me() }));
-  await refreshGroups();
-}
+export const setMember = (name, member, roles) =>
+  call('PUT', path`/v1/groups/${name}/members/${member}`, { body: { user: me(), ...roles }, limited: true });
 
-/**
- * @param {string} name
- * @param {Pick<Group, 'notify' | 'hideFromHome' | 'readIndex'>} choices
- */
+/** Ends a membership or a request. @param {string} name @param {string} member @param {string} [ifRole] the shown one */
+export const removeMember = (name, member, ifRole) =>
+  call('DELETE', path`/v1/groups/${name}/members/${member}` + query({ user: me(), ifRole }));
+
+/** Ends the reader's own. After a refusal, too, the page shows her present role. @param {Group} shown */
+export const leaveGroup = ({ name, role }) => removeMember(name, me(), role).finally(refreshGroups);
+
+/** @param {string} name @param {Record<string, unknown>} choices `notify`, `hideFromHome` or `readIndex` */
 export async function saveChoices(name, choices) {
   await call('PATCH', path`/v1/groups/${name}/choices`, {
     body: { user: me(), ...choices },

@@ -31,24 +31,10 @@ export const reservationWords = settings =>
 
 /** Creates the fields for both settings. */
 export function reservationFields() {
-  const boxes = SETTINGS.map(({ name, on }) => choice({ type: 'checkbox', name, checked: current()[name] }, on));
   const hint = t(
     'Staff, such as teachers, have a badge and can invite people to their groups. Appoint them under Members. Administrators have the same rights.',
   );
-  /** @type {HTMLInputElement[]} */
-  const inputs = boxes.map(box => box.firstChild);
-  return {
-    fields: [h('p', { class: 'muted' }, hint), ...boxes],
-    /** Sends only what the reader has changed. @param {(changes: Reservations) => Promise<void>} send */
-    async save(send) {
-      const changed = inputs.filter(input => input.checked !== input.defaultChecked);
-      const changes = Object.fromEntries(changed.map(input => [input.name, input.checked]));
-      await send(changes);
-      for (const input of changed) {
-        input.defaultChecked = changes[input.name];
-      }
-    },
-  };
+  return [h('p', { class: 'muted' }, hint), ...SETTINGS.map(({ name, on }) => choice({ type: 'checkbox', name }, on))];
 }
 
 /** Returns whether a person is staff or an administrator. @param {string} name */

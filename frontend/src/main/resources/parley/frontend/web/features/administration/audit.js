@@ -8,32 +8,9 @@ import { restoredText } from '../cluster/restore.js';
 import { MESSAGE_RULES } from '../message/rules.js';
 import { ruleList } from '../moderation/rules.js';
 import { ageText } from '../retention/notice.js';
+import { lossWords } from '../standing/labels.js';
 
-/**
- * @typedef {object} AuditEntry
- * @property {string} by
- * @property {string} text in English
- * @property {string} [action]
- * @property {string} [user]
- * @property {boolean} [membershipEnded]
- * @property {string} [group]
- * @property {string} [reportResult]
- * @property {string} [readers]
- * @property {string} [joiners]
- * @property {{links: number, people?: number, groups?: string[]}} [invitation]
- * @property {Changes} [changes]
- * @property {number[]} [changedRules]
- * @property {number} [retentionDays]
- * @property {string} [restoredTime]
- * @property {string} [thread]
- * @property {number} [rule]
- * @property {string} [time]
- */
-/**
- * @typedef {import('../../widgets/rights.js').Reservations & {readers?: string, joiners?: string, name?: string,
- *     about?: string, contact?: string, rules?: {texts: string[]}, staffNeedSecondFactor?: boolean, calendarsOff?: boolean,
- *     messages?: string}} Changes
- */
+/** @typedef {Record<string, any>} AuditEntry a Deed of parley.proto */
 /** @typedef {{by: Node, user: Node | string, count: number}} Values */
 
 /** @type {Record<string, string>} */
@@ -46,6 +23,23 @@ export const JOINERS = {
 /** @param {string} [index] */
 const threadLink = index => (/** @type {unknown} */ parts) => h('a', { href: `/posts/${index}` }, parts);
 
+/** @param {Values} values @param {string} [previousState] absent in older entries */
+function madeMember({ by, user }, previousState) {
+  switch (previousState) {
+    case 'SUSPENDED':
+      return rich('{by} ended the suspension of {user}', { by, user });
+    case 'FORMER_MEMBER':
+      return rich('{by} restored the membership of {user}', { by, user });
+    case 'APPLICANT':
+    case 'WAITING_MEMBER':
+      return rich('{by} approved {user}', { by, user });
+    case 'ADMINISTRATOR':
+      return rich('{by} removed {user} as administrator', { by, user });
+    default:
+      return rich('{by} made {user} a member', { by, user });
+  }
+}
+
 /** @type {Record<string, (values: Values, entry: AuditEntry) => (Node | string)[]>} */
 const SENTENCES = {
   UPDATE_COMMUNITY: ({ by }) => rich('{by} changed the settings', { by }),
@@ -54,7 +48,7 @@ const SENTENCES = {
       ? rich('{by} ended the membership of {user}', { by, user })
       : rich('{by} suspended {user}', { by, user }),
   MAKE_ADMINISTRATOR: ({ by, user }) => rich('{by} made {user} an administrator', { by, user }),
-  MAKE_MEMBER: ({ by, user }) => rich('{by} made {user} a member', { by, user }),
+  MAKE_MEMBER: (values, { previousState }) => madeMember(values, previousState),
   REQUIRE_APPROVAL: ({ by, user }) => rich('{by} made {user} wait for approval', { by, user }),
   GRANT_STAFF: ({ by, user }) => rich('{by} added {user} to the staff', { by, user }),
   REVOKE_STAFF: ({ by, user }) => rich('{by} removed {user} from the staff', { by, user }),
@@ -117,7 +111,10 @@ function changedTexts({ changes = {}, changedRules = [] }) {
     [t('Name'), changes.name],
     [t('About'), changes.about],
     [t('Contact'), changes.contact],
-    ...changedRules.map((number, i) => [t('Rule {number}', { number }), changes.rules?.texts[i]]),
+    ...changedRules.map((/** @type {number} */ number, /** @type {number} */ i) => [
+      t('Rule {number}', { number }),
+      changes.rules?.texts[i],
+    ]),
   ];
   return texts
     .filter(([, text]) => text !== undefined)
@@ -128,9 +125,9 @@ function changedTexts({ changes = {}, changedRules = [] }) {
 
 /** @param {AuditEntry} entry */
 function details(entry) {
-  const { changes, invitation, group } = entry;
+  const { changes, invitation, group, losses } = entry;
   const { readers, joiners } = changes ?? entry;
-  const names = (group ? [group] : (invitation?.groups ?? [])).map(name => h('bdi', {}, name));
+  const names = (group ? [group] : (invitation?.groups ?? [])).map((/** @type {string} */ name) => h('bdi', {}, name));
   return [
     readers === 'MEMBERS' && t('Only members can read.'),
     readers === 'EVERYBODY' && t('Everyone can read.'),
@@ -142,6 +139,7 @@ function details(entry) {
     changes?.calendarsOff === false && t('Members can use calendar addresses.'),
     changes?.messages && MESSAGE_RULES[changes.messages],
     ...changedTexts(entry),
+    losses && t('Also lost: {losses}.', { losses: list(lossWords(losses)).join('') }),
     invitation && usesText(invitation.people),
     names.length &&
       rich('{count, plural, one {Group: {groups}} other {Groups: {groups}}}', {

@@ -2,48 +2,28 @@
 import { tell } from '../../base/events.js';
 import { rich, t } from '../../i18n/translate.js';
 import { community, isClosed, learnCommunity } from '../../store/community.js';
-import { call } from '../../transport/call.js';
 import { ask } from '../../widgets/dialog.js';
-import { h, say } from '../../widgets/dom.js';
-import { changesOf, choice, field, form } from '../../widgets/form.js';
+import { h, say, showing } from '../../widgets/dom.js';
+import { choice, field, form } from '../../widgets/form.js';
 import { reservationFields } from '../../widgets/rights.js';
 import { passwordOffer, withoutPassword } from '../invitation/passwords.js';
 import { requireApproval, stayingFields } from '../member/staying.js';
 import { retentionSection } from '../retention/settings.js';
-import { requirementSection } from './factors.js';
+import { requirementForm } from './factors.js';
+import { saveSettings, settingsForm } from './form.js';
 import { logoSettings, noticeSettings } from './identity.js';
 
 const RULES_MAX = 30;
 export const CHARACTERS_MAX = { name: 200, about: 2_000, contact: 500, rule: 500 };
 
-/** Saves some settings. The others stay, also if another administrator has just changed them. */
-export async function save(body) {
-  await call('PATCH', '/v1/community', { body });
-  await learnCommunity();
-  tell('outdated');
-}
-
 function description() {
-  let shown = community;
   const limited = name => ({ name, dir: 'auto', maxlength: CHARACTERS_MAX[name], autocomplete: 'off' });
-  return form(
-    [
-      h('p', { class: 'muted' }, t('Everyone can read these and the rules, also without signing in.')),
-      field(t('Name'), h('input', { ...limited('name'), value: shown.name })),
-      field(t('About'), h('textarea', { ...limited('about'), rows: '3' }, shown.about)),
-      field(
-        t('Contact'),
-        h('input', { ...limited('contact'), value: shown.contact }),
-        t('How people reach you if they can’t sign in.'),
-      ),
-    ],
-    t('Save'),
-    async values => {
-      await save(changesOf(values, shown));
-      shown = values;
-      say(t('Saved'));
-    },
-  );
+  return settingsForm([
+    h('p', { class: 'muted' }, t('Everyone can read these and the rules, also without signing in.')),
+    field(t('Name'), h('input', limited('name'))),
+    field(t('About'), h('textarea', { ...limited('about'), rows: '3' })),
+    field(t('Contact'), h('input', limited('contact')), t('How people reach you if they can’t sign in.')),
+  ]);
 }
 
 /** The form for the rules. It cannot move a rule, because reasons name rules by their numbers. */
@@ -94,7 +74,7 @@ function rules() {
           h('li', { value: i + 1 }, h('del', { dir: 'auto' }, text), ' ', h('ins', { dir: 'auto' }, texts[i])),
       )
       .filter(Boolean);
-    const send = () => save({ rules: { texts } });
+    const send = () => saveSettings(texts.join('\n') === now.join('\n') ? {} : { rules: { texts } });
     if (!reworded.length) {
       await send();
     } else if (!(await ask(t('Change what earlier reasons say?'), rewording(reworded), t('Change rules'), send))) {
@@ -141,7 +121,7 @@ async function close(changes, joiners) {
     ],
     t('Close community'),
     async (/** @type {{wait?: string}} */ { wait }) => {
-      await save(changes);
+      await saveSettings(changes);
       if (wait) {
         await requireApproval();
         await learnCommunity();
@@ -151,105 +131,66 @@ async function close(changes, joiners) {
   );
 }
 
+const option = (name, value, label, hint) => choice({ type: 'radio', name, value }, label, hint && h('small', {}, hint));
+
+const options = (legend, ...content) => h('fieldset', { class: 'stacked' }, h('legend', {}, legend), content);
+
 function admission() {
-  let shown = community;
-  const option = (name, value, label, hint) =>
-    choice({ type: 'radio', name, value, checked: shown[name] === value }, label, hint && h('small', {}, hint));
-  const group = (legend, ...content) => h('fieldset', { class: 'stacked' }, h('legend', {}, legend), content);
-  const readers = () =>
-    isClosed()
-      ? group(
-          t('Who can read'),
-          h(
-            'p',
-            {},
-            rich('Only members. Opening would publish what they wrote, so only an operator can do it: {command}', {
-              command: h('code', {}, 'parley community --readers everybody'),
-            }),
-          ),
-        )
-      : group(
-          t('Who can read'),
-          option('readers', 'EVERYBODY', t('Everyone')),
-          option('readers', 'MEMBERS', t('Only members')),
-        );
-  const place = h('div', {}, readers());
-  return form(
-    [
-      place,
-      group(
-        t('Who can join'),
-        option('joiners', 'EVERYBODY', t('Everyone')),
-        option(
-          'joiners',
-          'APPROVED',
-          t('People whom an administrator approves'),
-          t('People with a link needn’t wait.'),
-        ),
-        option('joiners', 'INVITED', t('Only people with a link')),
-      ),
-    ],
-    t('Save'),
-    async values => {
-      const changes = changesOf(values, shown);
-      await learnCommunity();
-      let isSaved = true;
-      if (changes.readers === 'MEMBERS') {
-        isSaved = await close(changes, changes.joiners ?? community.joiners);
-      } else if (changes.joiners === 'EVERYBODY' && isClosed()) {
-        const effect = h('p', { class: 'caution' }, t('This publishes the community.'), ' ', ANYONE_READS);
-        isSaved = await ask(t('Let everyone join?'), [effect], t('Let everyone join'), () => save(changes));
-      } else {
-        await save(changes);
-      }
-      if (isSaved) {
-        shown = values;
-        place.replaceChildren(isClosed() ? readers() : place.firstChild);
-        say(t('Saved'));
-      }
-      return isSaved;
-    },
+  const command = h('code', {}, 'parley community --readers everybody');
+  const closed = rich('Only members. Opening would publish what they wrote, so only an operator can do it: {command}', { command });
+  const open = [option('readers', 'EVERYBODY', t('Everyone')), option('readers', 'MEMBERS', t('Only members'))];
+  const readers = showing(h('div'), isClosed, is => options(t('Who can read'), ...(is ? [h('p', {}, closed)] : open)));
+  const joiners = options(
+    t('Who can join'),
+    option('joiners', 'EVERYBODY', t('Everyone')),
+    option('joiners', 'APPROVED', t('People whom an administrator approves'), t('People with a link needn’t wait.')),
+    option('joiners', 'INVITED', t('Only people with a link')),
   );
+  return settingsForm([readers, joiners], async changes => {
+    await learnCommunity();
+    if (changes.readers === 'MEMBERS') {
+      return close(changes, changes.joiners ?? community.joiners);
+    }
+    if (changes.joiners === 'EVERYBODY' && isClosed()) {
+      const effect = h('p', { class: 'caution' }, t('This publishes the community.'), ' ', ANYONE_READS);
+      return ask(t('Let everyone join?'), [effect], t('Let everyone join'), () => saveSettings(changes));
+    }
+    return saveSettings(changes);
+  });
 }
 
-function messages() {
-  const option = (/** @type {string} */ value, /** @type {string} */ label) =>
-    choice({ type: 'radio', name: 'messages', value, checked: community.messages === value }, label);
-  const options = h(
-    'fieldset',
-    { class: 'stacked' },
-    h('legend', {}, t('Who can send messages')),
-    option('ALLOWED', t('Everyone')),
-    option('WITH_STAFF', t('Only in conversations with staff or an administrator')),
-    option('OFF', t('Nobody')),
-  );
-  const hint = h('p', { class: 'muted' }, t('Earlier messages stay readable.'));
-  return form([options, hint], t('Save'), values => save(values).then(() => say(t('Saved'))));
-}
+const messages = () =>
+  settingsForm([
+    options(
+      t('Who can send messages'),
+      option('messages', 'ALLOWED', t('Everyone')),
+      option('messages', 'WITH_STAFF', t('Only in conversations with staff or an administrator')),
+      option('messages', 'OFF', t('Nobody')),
+    ),
+    h('p', { class: 'muted' }, t('Earlier messages stay readable.')),
+  ]);
 
 function calendars() {
   const box = choice(
-    { type: 'checkbox', name: 'calendars', checked: !community.calendarsOff },
+    { type: 'checkbox', name: 'calendars' },
     t('Members can use calendar addresses.'),
     h('small', {}, t('Their calendars’ providers then read the titles, times and places of events.')),
   );
-  return form([box], t('Save'), () => save({ calendarsOff: !box.firstChild.checked }).then(() => say(t('Saved'))));
+  return settingsForm([box], changes => saveSettings('calendars' in changes ? { calendarsOff: !changes.calendars } : {}));
 }
 
 /** The part of the community's view that has its settings. */
 export function settingsPart() {
   const section = (name, title, content) => h('section', { 'data-settings': name }, h('h2', {}, title), content);
-  const staff = reservationFields();
-  const saveStaff = () => staff.save(save).then(() => say(t('Saved')));
   return {
     content: h(
       'div',
       { class: 'settings' },
       section('admission', t('Readers and members'), admission()),
-      section('staff', t('Staff'), form(staff.fields, t('Save'), saveStaff)),
+      section('staff', t('Staff'), settingsForm(reservationFields())),
       section('messages', t('Messages'), messages()),
       section('calendars', t('Calendar'), calendars()),
-      requirementSection(save),
+      section('second-factor', t('Two-factor authentication'), requirementForm()),
       section('description', t('Description'), description()),
       section('logo', t('Logo'), logoSettings()),
       section('rules', t('Rules'), rules()),

@@ -1,17 +1,19 @@
 /** Finishes what `parley setup` began: the first administrator names the community, creates groups and invites people. */
 import { t } from '../../i18n/translate.js';
 import { administers, community, learnCommunity } from '../../store/community.js';
+import { allGroups } from '../../store/groups.js';
 import { meet } from '../../store/people.js';
 import { call, path } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
+import { actionButton } from '../../widgets/action.js';
 import { h } from '../../widgets/dom.js';
 import { changesOf, field, form, wrong } from '../../widgets/form.js';
 import { fullName } from '../../widgets/group.js';
 import { reservationFields } from '../../widgets/rights.js';
 import { openCreation } from '../group/directory.js';
-import { allGroups } from '../invitation/groups.js';
 import { linksPart } from '../invitation/view.js';
-import { CHARACTERS_MAX, save as saveSettings } from './settings.js';
+import { saveSettings, settingsForm } from './form.js';
+import { CHARACTERS_MAX } from './settings.js';
 
 /** @typedef {{title: string, element: HTMLElement, passing: boolean}} View */
 
@@ -37,7 +39,7 @@ const stepView = (number, title, ...content) => ({
 async function nameStep(done) {
   const account = path`/v1/users/${me()}`;
   const mine = await call('GET', account);
-  const shown = /** @type {{name?: string, contact?: string}} */ (community);
+  const shown = community;
   /** @param {'name' | 'contact'} name */
   const setting = name =>
     h('input', { name, value: shown[name], dir: 'auto', maxlength: CHARACTERS_MAX[name], autocomplete: 'off' });
@@ -47,7 +49,9 @@ async function nameStep(done) {
     if (!name.trim()) {
       throw wrong('name', t('Enter a name for your community.'));
     }
-    meet([await call('PATCH', account, { body: { displayName, keepAbout: true } })]);
+    if (displayName !== (mine.displayName ?? '')) {
+      meet([await call('PATCH', account, { body: { displayName, keepAbout: true } })]);
+    }
     await saveSettings(changesOf({ name: name.trim(), contact }, shown));
     done();
   }
@@ -69,17 +73,14 @@ async function groupStep(done) {
   /** @param {import('../../store/groups.js').Group} group */
   const item = group => h('li', { 'data-group': group.name }, h('bdi', {}, fullName(group)));
   const groups = h('ul', { 'aria-live': 'polite' }, (await allGroups()).map(item));
-  const onclick = () => openCreation(group => groups.append(item(group)));
-  const staff = reservationFields();
+  const create = () => openCreation(group => groups.append(item(group)));
   return stepView(
     3,
     t('Create groups'),
     h('p', {}, t('A group is a class or a team whose posts only its members read. You can add more later.')),
     groups,
-    h('p', {}, h('button', { 'data-action': 'new-group', onclick }, t('New group'))),
-    form([staff.fields.length > 0 && h('h2', {}, t('Staff')), ...staff.fields], t('Save and continue'), () =>
-      staff.save(saveSettings).then(done),
-    ),
+    h('p', {}, actionButton('new-group', t('New group'), create)),
+    settingsForm([h('h2', {}, t('Staff')), ...reservationFields()], saveSettings, t('Save and continue'), done),
   );
 }
 

@@ -1,14 +1,15 @@
 /** The view of the community. Members read what it says about itself. Administrators also decide and manage here. */
 import { tell } from '../../base/events.js';
-import { onChange } from '../../base/follow.js';
+import { changed, onChange } from '../../base/follow.js';
 import { rich, t } from '../../i18n/translate.js';
 import { administers, audience, community, isClosed, learnCommunity, refreshCommunity, toDecide } from '../../store/community.js';
-import { meet } from '../../store/people.js';
-import { call, path, query, unlessGone } from '../../transport/call.js';
+import { knownOf, learnMembers } from '../../store/people.js';
+import { keepFresh } from '../../store/scheduler.js';
+import { call, query } from '../../transport/call.js';
 import { actionButton } from '../../widgets/action.js';
 import { introduction, noticeLinks } from '../../widgets/community.js';
 import { markCopies } from '../../widgets/documents.js';
-import { h, timeOf } from '../../widgets/dom.js';
+import { h, showing, timeOf } from '../../widgets/dom.js';
 import { pagedFeed, settle } from '../../widgets/feed.js';
 import { avatar, called, nameLink, userLink } from '../../widgets/person.js';
 import { loadNotices } from '../cluster/backups.js';
@@ -21,7 +22,9 @@ import { ruleList } from '../moderation/rules.js';
 import { sourceOf } from '../moderation/source.js';
 import { contentOf } from '../post/content.js';
 import { loadRuleNotice } from '../retention/notice.js';
-import { setStanding } from '../standing/changes.js';
+import { keepMembersFresh, reloadMembers, setStanding } from '../standing/changes.js';
+import { requestButtons } from '../standing/dialogs.js';
+import { standingMark } from '../standing/labels.js';
 import { auditRow, JOINERS } from './audit.js';
 import { settingsPart, warnings } from './settings.js';
 
@@ -60,114 +63,92 @@ function aboutPart() {
 // ------------------------------------------------------------ to decide
 
 function requestRow(user) {
-  meet([user]);
+  const { name, id } = user;
   const words = [user.joinReason, user.about].filter(Boolean);
-  // Another administrator may have decided. Approving would then end a suspension, or let in a new person of this name.
-  const stillWaits = async () => {
-    const now = await unlessGone(call('GET', path`/v1/users/${user.name}`));
-    return now?.standing === 'WAITING' && now.id === user.id;
-  };
-  const approve = async () => {
-    const waits = await stillWaits();
-    if (waits) {
-      await setStanding(user, 'MEMBER');
+  // A declined name is free again, so another person may be waiting under it.
+  const isDecided = () => knownOf(name).standing !== 'WAITING' || knownOf(name).id !== id;
+  const buttons = requestButtons(user, name, async approves => {
+    await reloadMembers([name]);
+    if (isDecided()) {
+      return { changed: false };
     }
-    settle(user, buttons, waits ? t('Approved') : t('Decided already'));
-  };
-  let declining;
-  const decline = () =>
-    (declining ??= removeAccount(user)
-      .then(isDone => isDone && settle(user, buttons, t('Declined')))
-      .finally(() => (declining = undefined)));
-  const buttons = h(
-    'div',
-    { class: 'buttons' },
-    actionButton('decline', t('Decline'), decline, { 'aria-label': t('Decline {name}', { name: user.name }) }),
-    actionButton('approve', t('Approve'), approve, {
-      'aria-label': t('Approve {name}', { name: user.name }),
-      class: 'primary',
-    }),
-  );
+    return (await (approves ? setStanding(user, 'MEMBER') : removeAccount(user))) && { changed: true };
+  });
+  onChange(buttons, isDecided, is => {
+    if (is && !user.outcome && !buttons.hasAttribute('aria-busy')) {
+      buttons.replaceWith(h('p', { class: 'outcome' }, t('Decided already')));
+    }
+  });
   return h(
     'article',
-    { class: 'case', 'data-user': user.name, tabindex: '-1' },
+    { class: 'case', 'data-user': name, 'data-member': name, tabindex: '-1' },
     h('header', {}, nameLink(user.name), user.createTime && timeOf(user.createTime)),
     user.wasMember
       ? h('p', { class: 'muted' }, t('This person was a member already.'))
       : words.length
         ? words.flatMap(text => contentOf({ text }))
         : h('p', { class: 'muted' }, t('They gave no reason.')),
-    user.outcome ?? buttons,
+    buttons,
   );
 }
 
-/** Shows the copy of a reported post. */
-function copyOf(post) {
-  const remove = async () => (await removePost(post)) && settle(post, button, t('Deleted'));
-  const button = actionButton('remove-post', t('Delete post'), remove, { class: 'link danger' });
-  const { link, note } = sourceOf(post);
-  return h('blockquote', {}, contentOf(post), note, h('footer', {}, link, post.outcome ?? button));
-}
-
-/** Shows the copy of a reported message. Administrators cannot open its conversation. */
-function copyOfMessage(message) {
-  const remove = async () => (await removeMessage(message)) && settle(message, button, t('Deleted'));
-  const button = actionButton('remove-message', t('Delete message'), remove, { class: 'link danger' });
-  return h(
-    'blockquote',
-    {},
-    contentOf(message),
-    h('footer', {}, h('span', { class: 'tag' }, t('private message')), message.outcome ?? button),
+/** Shows the copy of a reported post or message. Administrators cannot open a message's conversation. */
+function copyOf(post, isMessage, deleted) {
+  const [action, label, ask] = isMessage
+    ? ['remove-message', t('Delete message'), removeMessage]
+    : ['remove-post', t('Delete post'), removePost];
+  const remove = async () => (await ask(post)) && settle(post, button, t('Deleted'));
+  const button = actionButton(action, label, remove, { class: 'link danger' });
+  const { link, note } = isMessage ? { link: h('span', { class: 'tag' }, t('private message')) } : sourceOf(post);
+  const footer = showing(
+    h('footer'),
+    () => deleted.has(post.index) && !post.outcome,
+    isDeleted => (isDeleted ? [isMessage && link, h('p', { class: 'outcome' }, t('Deleted'))] : [link, post.outcome ?? button]),
   );
+  return h('blockquote', {}, contentOf(post), note, footer);
 }
 
-function reportRow(report) {
+/** @param {Set<string>} deleted the indexes of reported posts that no longer exist */
+function reportRow(report, deleted) {
   const { index, user, about, rules = [], posts = [], messages = [], createTime } = report;
   const text = rules.length ? report.comment : report.text;
   markCopies(report);
-  const close = async () => {
-    const outcome = await closeReport(index, report.isActedOn || posts.some(post => post.outcome));
-    if (outcome) {
-      settle(report, buttons, outcome);
-      refreshCommunity();
-    }
-  };
-  const showDeleted = () => manage.replaceWith(h('span', { class: 'tag' }, t('account deleted')));
-  const changed = ({ isRemoved }) => {
-    report.isActedOn = true;
-    if (isRemoved) {
-      showDeleted();
-    }
-  };
-  const manage = manageButton(about, changed, {
-    label: rich('Manage {name}', { name: called(about) }),
-    isReported: true,
-  });
+  const close = async () =>
+    (await closeReport(index, report.isActedOn || posts.some(post => post.outcome))) &&
+    settle(report, buttons, t('report|Closed'));
   const title = rich('{user} reported {about}', { user: userLink(user), about: userLink(about) });
+  const label = rich('Manage {name}', { name: called(about) });
   const buttons = h(
     'div',
     { class: 'buttons' },
-    manage,
+    manageButton(about, () => Object.assign(report, { isActedOn: true }), { label, isReported: true }),
     actionButton('close-report', t('Close report'), close, { class: 'primary' }),
   );
-  // Without an answer the button stays, and tells why it fails.
-  call('GET', path`/v1/users/${about}`).catch(error => error.status === 404 && showDeleted());
   return h(
     'article',
-    { class: 'case', 'data-report': index, tabindex: '-1' },
-    h('header', {}, h('span', {}, title), createTime && timeOf(createTime)),
+    { class: 'case', 'data-report': index, 'data-member': about, tabindex: '-1' },
+    h('header', {}, h('span', {}, title, ' ', standingMark(about)), createTime && timeOf(createTime)),
     ruleList(rules),
     text && contentOf({ text }),
-    posts.map(post => (messages.includes(post.index) ? copyOfMessage(post) : copyOf(post))),
+    posts.map(post => copyOf(post, messages.includes(post.index), deleted)),
     report.outcome ?? buttons,
   );
 }
 
 function decisionsPart() {
+  const deleted = new Set();
+  function noteDeleted(page = []) {
+    for (const index of page.flatMap(report => report.deletedPosts ?? [])) {
+      deleted.add(index);
+    }
+    changed();
+    return page;
+  }
   const reports = pagedFeed('/v1/reports', 'reports', {
     label: t('Reports'),
     nothing: t('No open reports.'),
-    render: reportRow,
+    render: report => reportRow(report, deleted),
+    prepare: page => reloadMembers(page.map(report => report.about)).then(() => noteDeleted(page)),
   });
   const requests = pagedFeed('/v1/users', 'users', {
     label: t('Requests to join'),
@@ -175,6 +156,17 @@ function decisionsPart() {
     render: requestRow,
     key: user => user.name,
     parameters: { standing: 'WAITING' },
+    prepare: users => {
+      learnMembers(users, users);
+      return users;
+    },
+  });
+  keepMembersFresh(reports.element);
+  keepMembersFresh(requests.element);
+  keepFresh(reports.element, async () => {
+    if (reports.element.querySelector('blockquote button')) {
+      noteDeleted((await call('GET', '/v1/reports?pageSize=50')).reports);
+    }
   });
   const fresh = h(
     'button',
@@ -183,12 +175,12 @@ function decisionsPart() {
     t('More to decide'),
   );
   let listed = toDecide();
+  onChange(fresh, toDecide, count => {
+    fresh.hidden &&= count <= listed;
+    listed = count;
+  });
   return {
     ready: Promise.all([reports.ready, requests.ready]),
-    update: () => {
-      fresh.hidden &&= toDecide() <= listed;
-      listed = toDecide();
-    },
     content: h(
       'div',
       { class: 'decisions' },
@@ -211,7 +203,7 @@ function logPart() {
 
 // ------------------------------------------------------------ the view
 
-/** The parts of the view, by the `show` in its address. Each returns `content`, and perhaps `ready` and `update`. */
+/** The parts of the view, by the `show` in its address. Each returns `content`, and perhaps `ready`. */
 const PARTS = new Map([
   [undefined, [t('About'), aboutPart]],
   ['decide', [t('To decide'), decisionsPart]],
@@ -226,7 +218,7 @@ export async function communityView(parameters) {
   const manages = administers();
   const show = manages && PARTS.has(parameters.show) ? parameters.show : undefined;
   const [title, create] = PARTS.get(show);
-  const { content, ready, update } = create(parameters);
+  const { content, ready } = create(parameters);
   const tabs = [...PARTS].map(([value, [label]]) =>
     h(
       'a',
@@ -235,7 +227,7 @@ export async function communityView(parameters) {
       value === 'decide' && h('b', { class: 'number', 'data-to-decide': true }),
     ),
   );
-  const heading = h('bdi', {}, community.name || t('Community'));
+  const heading = showing(h('bdi'), () => community.name || t('Community'), String);
   const element = h(
     'div',
     {},
@@ -245,14 +237,10 @@ export async function communityView(parameters) {
     manages && loadNotices(),
     content,
   );
-  const onCommunity = () => {
-    heading.textContent = community.name || t('Community');
-    update?.();
-    if (administers() !== manages) {
-      tell('redraw');
-    }
-  };
-  onChange(element, () => community, onCommunity);
+  onChange(element, administers, () => tell('redraw'));
+  if (manages) {
+    keepFresh(element, refreshCommunity, { after: 'write' });
+  }
   return {
     title: show ? title : t('Community'),
     element,

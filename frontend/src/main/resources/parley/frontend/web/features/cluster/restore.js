@@ -3,8 +3,8 @@ import { exactly } from '../../base/text.js';
 import { t } from '../../i18n/translate.js';
 import { call } from '../../transport/call.js';
 import { actionButton } from '../../widgets/action.js';
-import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
+import { askToChange } from '../standing/dialogs.js';
 
 /** @typedef {{restoredTime?: string, signingOut?: boolean, signedOut?: boolean}} Restore */
 
@@ -19,31 +19,19 @@ function signOutPart({ signingOut, signedOut }) {
   if (signingOut || signedOut) {
     return h('p', {}, signedOut ? t('Everyone has been signed out.') : t('Everyone is being signed out.'));
   }
+  const effects = [
+    t(
+      'All browsers, apps, scripts and webhooks lose access, including yours. Scripts and webhooks then need new tokens.',
+    ),
+    t(
+      'Authenticator apps from before the restore no longer work. If you use one, have a passkey or a recovery code ready.',
+    ),
+  ];
   const confirm = () =>
-    ask(
-      t('Sign everyone out?'),
-      [
-        h(
-          'p',
-          {},
-          t(
-            'All browsers, apps, scripts and webhooks lose access, including yours. Scripts and webhooks then need new tokens.',
-          ),
-        ),
-        h(
-          'p',
-          {},
-          t(
-            'Authenticator apps from before the restore no longer work. If you use one, have a passkey or a recovery code ready.',
-          ),
-        ),
-      ],
-      t('Sign everyone out'),
-      async () => {
-        await call('POST', '/v1/restore/sign-out', {});
-        part.replaceWith(signOutPart({ signingOut: true }));
-      },
-    );
+    askToChange(t('Sign everyone out?'), effects, t('Sign everyone out'), async () => {
+      await call('POST', '/v1/restore/sign-out', {});
+      part.replaceWith(signOutPart({ signingOut: true }));
+    });
   const part = h(
     'div',
     {},

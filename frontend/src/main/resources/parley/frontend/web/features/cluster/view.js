@@ -1,5 +1,6 @@
 /** Shows operators the state of the cluster: the primary, how far each host has got, and recent events. */
 import { locale, t } from '../../i18n/translate.js';
+import { whileSeen } from '../../store/scheduler.js';
 import { cluster } from '../../transport/call.js';
 import { h, timeOf } from '../../widgets/dom.js';
 import { backupSummary, overdueNotice } from './backups.js';
@@ -139,16 +140,9 @@ export function clusterView() {
         : h('p', { class: 'muted' }, t('No recent events.')),
     );
   };
-  let drawing = false;
-  const refresh = async () => {
-    if (!drawing && !document.hidden && (now.isConnected || !rates.length)) {
-      drawing = true;
-      await draw().catch(error => now.replaceChildren(h('p', { class: 'problem' }, error.message)));
-      drawing = false;
-    }
-  };
+  const refresh = () => draw().catch(error => now.replaceChildren(h('p', { class: 'problem' }, error.message)));
   refresh();
-  const timer = setInterval(refresh, REFRESH_MS);
+  whileSeen(now, REFRESH_MS, refresh);
   return {
     title: t('Cluster'),
     element: h(
@@ -158,6 +152,5 @@ export function clusterView() {
       now,
       h('p', {}, h('a', { href: '/api', target: '_self' }, t('API for developers'))),
     ),
-    end: () => clearInterval(timer),
   };
 }

@@ -1,7 +1,7 @@
 /** The notification that somebody has added the reader to a group. */
 import { rich, t } from '../../i18n/translate.js';
 import { isOperator } from '../../store/community.js';
-import { groupNamed, removeMember } from '../../store/groups.js';
+import { groupNamed, leaveGroup } from '../../store/groups.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { h, icon, timeOf } from '../../widgets/dom.js';
@@ -23,7 +23,7 @@ export function addedElement(notification, isNew) {
     ? rich('An operator added you to {group}', { group })
     : rich('{name} added you to {group}', { name: h('span', {}, nameLabel(about), ' ', badges(about)), group });
   const leave = actionButton('leave', t('Leave group'), async () => {
-    await removeMember(name, me());
+    await leaveGroup(groupNamed(name));
     settle(notification, leave, t('You left the group.'));
   });
   const link = h('a', { href: groupAddress(name) }, isNew && h('span', { class: 'unseen' }, t('New:'), ' '), words);

@@ -1,6 +1,6 @@
 /** The view in which people find, join and create groups. */
-import { hear, tell } from '../../base/events.js';
-import { follow } from '../../base/follow.js';
+import { tell } from '../../base/events.js';
+import { follow, onChange } from '../../base/follow.js';
 import { groupLetters } from '../../base/letters.js';
 import { rich, t } from '../../i18n/translate.js';
 import { communityKnown } from '../../store/community.js';
@@ -11,18 +11,18 @@ import {
   isMember,
   join,
   learnGroup,
+  leaveGroup,
   myGroups,
   refreshGroups,
-  removeMember,
   titleOf,
 } from '../../store/groups.js';
 import { call, path } from '../../transport/call.js';
 import { me, token } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
-import { cancelButton, openDialog } from '../../widgets/dialog.js';
+import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { pagedFeed } from '../../widgets/feed.js';
-import { choice, field, form, searchForm, wrong } from '../../widgets/form.js';
+import { choice, field, searchForm, wrong } from '../../widgets/form.js';
 import { groupAddress, signInNotice, unreadBadge } from '../../widgets/group.js';
 import { mayCreateGroups } from '../../widgets/rights.js';
 import { pendingDeletions } from '../retention/pending.js';
@@ -49,7 +49,7 @@ export function joinButton(group) {
     return null;
   }
   const withdraw = async () => {
-    await removeMember(group.name, me());
+    await leaveGroup(group);
     say(t('You withdrew your request.'));
   };
   const enter = async () => {
@@ -99,12 +99,14 @@ async function create({ group: typed, displayName, about, access }) {
 }
 
 /** Opens the dialog for a new group. @param {(group: Group) => void} created */
-export function openCreation(created) {
+export async function openCreation(created) {
   const maxlength = document.documentElement.dataset.nameBytesMax;
   const name = h('input', { name: 'group', maxlength, required: true, autocomplete: 'off', autocapitalize: 'none' });
-  const element = form(
+  /** @type {Group | undefined} */
+  let group;
+  await ask(
+    t('New group'),
     [
-      h('h2', {}, t('New group')),
       field(
         t('Short name'),
         name,
@@ -130,14 +132,12 @@ export function openCreation(created) {
       ),
     ],
     t('Create group'),
-    async (/** @type {Record<string, string>} */ values) => {
-      const group = learnGroup(await create(values));
-      dialog.close();
-      created(group);
+    async values => {
+      group = learnGroup(await create(values));
     },
+    'primary',
   );
-  element.lastChild.prepend(cancelButton());
-  const { dialog } = openDialog(t('New group'), element);
+  return group && created(group);
 }
 
 /** Creates a row that shows the reader's present role. @param {Group} listed */
@@ -150,6 +150,7 @@ export function groupRow(listed) {
     if (row.contains(document.activeElement)) {
       row.focus();
     }
+    /** @type {Group} */
     const group = { ...listed, role: undefined, ...groupNamed(name) };
     row.replaceChildren(
       groupIcon(group),
@@ -201,11 +202,7 @@ export async function groupsView({ q = '' }) {
       h('h1', { tabindex: '-1' }, t('Groups')),
       token() &&
         mayCreateGroups() &&
-        h(
-          'button',
-          { 'data-action': 'new-group', onclick: () => openCreation(group => tell('open', groupAddress(group.name))) },
-          t('New group'),
-        ),
+        actionButton('new-group', t('New group'), () => openCreation(group => tell('open', groupAddress(group.name)))),
     ),
     signInNotice(),
     pending,
@@ -214,10 +211,11 @@ export async function groupsView({ q = '' }) {
     mine.length > 0 && h('h2', {}, t('Other groups')),
     feed.element,
   );
-  const end = hear({
-    // The group may have been deleted, so its row can't just offer to join.
-    membership: (/** @type {CustomEvent<string>} */ { detail: name }) =>
-      mine.some(group => group.name === name && isMember(group)) && !isMember(groupNamed(name)) && tell('redraw'),
-  });
-  return { title: t('Groups'), element, feed, end };
+  // The group may have been deleted, so its row can't just offer to join.
+  onChange(
+    element,
+    () => mine.some(group => isMember(group) && !isMember(groupNamed(group.name))),
+    () => tell('redraw'),
+  );
+  return { title: t('Groups'), element, feed };
 }

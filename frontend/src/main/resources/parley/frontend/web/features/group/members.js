@@ -1,27 +1,25 @@
 /** Lists a group's members and requests. Managers and administrators change them here. */
 import { tell } from '../../base/events.js';
 import { rich, t } from '../../i18n/translate.js';
-import { isManager, refreshGroups, removeMember } from '../../store/groups.js';
+import { isManager, refreshGroups, removeMember, setMember } from '../../store/groups.js';
 import { displayName, meet } from '../../store/people.js';
-import { call, path, Refused } from '../../transport/call.js';
-import { me } from '../../transport/session.js';
+import { path, Refused } from '../../transport/call.js';
 import { actionButton } from '../../widgets/action.js';
-import { ask, openDialog } from '../../widgets/dialog.js';
+import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { pagedFeed, settle } from '../../widgets/feed.js';
 import { field, form, wrong } from '../../widgets/form.js';
 import { fullName } from '../../widgets/group.js';
-import { avatar, nameLink } from '../../widgets/person.js';
+import { avatar, nameLink, nameParts } from '../../widgets/person.js';
 import { nameCompletion } from '../completion/names.js';
+import { resolveName } from '../completion/resolve.js';
+import { askToChange, choose, menuButton, requestButtons } from '../standing/dialogs.js';
+import { standingTag } from '../standing/labels.js';
 
 /**
  * @typedef {import('../../store/groups.js').Group} Group
- * @typedef {{user: {name: string}, role: Group['role'], outcome?: HTMLElement}} Member
+ * @typedef {{user: import('../../store/people.js').Person, role: string, outcome?: HTMLElement}} Member
  */
-
-/** @param {Group} group @param {string} member @param {Group['role']} [role] if absent, adds and never demotes */
-const setMember = (group, member, role) =>
-  call('PUT', path`/v1/groups/${group.name}/members/${member}`, { body: { user: me(), role }, limited: true });
 
 /** Anybody can take any display name. @param {string} name */
 const bothNames = name => (displayName(name) === name ? name : fullName({ name, displayName: displayName(name) }));
@@ -47,24 +45,19 @@ async function manage(group, { user, role }) {
   const changes = changesFor(values);
   const heading = h('h2', {}, rich('Manage {user}', values));
   const offered = Object.entries(changes).filter(([value]) => value !== role);
+  const buttons = offered.map(([value, [label]]) => menuButton(value, label));
   /** @type {keyof typeof changes | ''} */
-  const chosen = await openDialog(
-    heading.textContent,
-    heading,
-    h(
-      'form',
-      { method: 'dialog', class: 'menu' },
-      offered.map(([value, [label]]) => h('button', { value }, label)),
-      h('button', { value: '', class: 'link' }, t('Cancel')),
-    ),
-  ).closed;
+  const chosen = await choose(heading.textContent, buttons, heading);
   if (!chosen) {
     return undefined;
   }
   const [label, question, effect] = changes[chosen];
   const change = () =>
-    chosen === 'NONE' ? removeMember(group.name, user.name) : setMember(group, user.name, chosen).then(refreshGroups);
-  return (await ask(question, [h('p', {}, effect)], label, change)) ? chosen : undefined;
+    (chosen === 'NONE'
+      ? removeMember(group.name, user.name, role)
+      : setMember(group.name, user.name, { role: chosen, ifRole: role })
+    ).then(refreshGroups);
+  return (await askToChange(question, [effect], label, change)) ? chosen : undefined;
 }
 
 /** @param {Member} member @param {HTMLElement | null} buttons @param {HTMLElement} [tag] */
@@ -74,7 +67,7 @@ function row({ user, outcome }, buttons, tag) {
     'article',
     { class: 'person', 'data-user': user.name, tabindex: '-1' },
     avatar(user.name),
-    h('div', { class: 'who' }, nameLink(user.name), tag),
+    h('div', { class: 'who' }, nameLink(user.name), tag, standingTag(user)),
     outcome ?? buttons,
   );
 }
@@ -82,8 +75,11 @@ function row({ user, outcome }, buttons, tag) {
 /** @param {Group} group @param {Member} member @param {boolean} manages */
 function memberRow(group, member, manages) {
   const tag = h('span', { class: 'tag', hidden: member.role !== 'MANAGER' }, t('manager'));
-  const act = async () => {
-    const role = await manage(group, member);
+  const change = async () => {
+    const role = await manage(group, member).catch(error => {
+      tell('redraw'); // the member has another role by now
+      throw error;
+    });
     if (role === 'NONE') {
       settle(member, button, t('Removed'));
     } else if (role) {
@@ -92,7 +88,7 @@ function memberRow(group, member, manages) {
       say(t('The role was changed.'), true);
     }
   };
-  const button = actionButton('manage-member', t('Manage'), act, {
+  const button = actionButton('manage-member', t('Manage'), change, {
     'aria-label': t('Manage {user}', { user: member.user.name }),
   });
   return row(member, manages ? button : null, tag);
@@ -101,66 +97,74 @@ function memberRow(group, member, manages) {
 /** @param {Group} group @param {Member} member */
 function requestRow(group, member) {
   const { name } = member.user;
-  const approve = async () => {
-    await setMember(group, name);
-    settle(member, buttons, t('Approved'));
-    await refreshGroups();
-  };
-  const decline = async () => {
-    // Another manager may have approved. Declining would then remove a member. One page holds all requests.
-    /** @type {{members?: Member[]}} */
-    const { members = [] } = await call('GET', path`/v1/groups/${group.name}/members?requests=true&pageSize=1000`);
-    const waits = members.some(other => other.user.name === name);
-    if (waits) {
-      await removeMember(group.name, name);
-    }
-    settle(member, buttons, waits ? t('Declined') : t('Decided already'));
-  };
-  const buttons = h(
-    'div',
-    { class: 'buttons' },
-    actionButton('decline', t('Decline'), decline, { 'aria-label': t('Decline {user}', { user: name }) }),
-    actionButton('approve', t('Approve'), approve, {
-      'aria-label': t('Approve {user}', { user: name }),
-      class: 'primary',
-    }),
+  const ifRole = 'REQUESTED';
+  /** @param {boolean} approves */
+  const decide = approves =>
+    (approves ? setMember(group.name, name, { ifRole }) : removeMember(group.name, name, ifRole)).finally(
+      refreshGroups,
+    );
+  return row(member, requestButtons(member, name, decide));
+}
+
+/**
+ * Reads the text between two commas: usernames with spaces between them, or else one person's display name.
+ *
+ * @param {string} typed
+ * @returns {Promise<{typed: string, name?: string, isDisplayName?: boolean, candidates?: string[]}[]>}
+ */
+async function peopleIn(typed) {
+  const words = typed.split(/\s+/).map(word => ({ typed: word, name: word.replace(/^@/, '') }));
+  const areUsernames =
+    typed.includes('@') || (await Promise.all(words.map(word => resolveName(word.name, true)))).every(one => one.name);
+  const { name, candidates } = areUsernames ? {} : await resolveName(typed, false);
+  return name || candidates ? [{ typed, name, candidates, isDisplayName: true }] : words;
+}
+
+/** Adds a person. Returns why that has failed, if it has. @param {Group} group @param {Awaited<ReturnType<typeof peopleIn>>[0]} person */
+async function add(group, { typed, name, candidates = [] }) {
+  if (!name) {
+    return [t('Who do you mean by “{name}”?', { name: typed }), candidates.map(bothNames).join(', ')].join(' ');
+  }
+  return setMember(group.name, name).then(
+    () => '',
+    error =>
+      error instanceof Refused
+        ? t('Couldn’t add {name}: {reason}', { name: typed, reason: error.message })
+        : Promise.reject(error),
   );
-  return row(member, buttons);
 }
 
 /** Creates the form that adds people. Names that fail stay in its field. @param {Group} group @param {() => void} added */
 function additionForm(group, added) {
   const input = h('textarea', { name: 'members', rows: '1', autocapitalize: 'none', spellcheck: 'false' });
-  const hint = t('Separate usernames with commas or spaces. New members can read all earlier posts.');
-  const element = form(
-    [
-      field(t('Add members'), input, hint),
-      !isManager(group) && h('p', { class: 'muted' }, t('The managers are notified of everyone you add.')),
-    ],
-    t('Add'),
-    async () => {
-      const names = new Set(String(input.value).match(/[^\s,;\u060C\u061B]+/g));
-      if (!names.size) {
-        throw wrong('members', t('Enter a username.'));
-      }
-      const problems = new Map();
-      for (const name of names) {
-        await setMember(group, name.replace(/^@/, '')).catch(error => {
-          if (!(error instanceof Refused)) {
-            throw error;
-          }
-          problems.set(name, t('Couldn’t add {name}: {reason}', { name, reason: error.message }));
-        });
-      }
-      input.value = [...problems.keys()].join(', ');
-      added();
-      await refreshGroups();
-      if (problems.size) {
-        throw wrong('members', [...problems.values()].join('\n'));
-      }
-      say(t('Everyone was added.'));
-    },
-  );
+  const hint = t('Separate names with commas. New members can read all earlier posts.');
+  async function submit() {
+    const parts = new Set(String(input.value).match(/[^\s,;\u060C\u061B][^\n,;\u060C\u061B]*/g));
+    if (!parts.size) {
+      throw wrong('members', t('Enter a username.'));
+    }
+    const people = (await Promise.all([...parts].map(part => peopleIn(part.trim())))).flat();
+    // Anybody can take any display name, so the reader checks the accounts.
+    const found = people.flatMap(({ name, isDisplayName }) =>
+      name && isDisplayName ? h('p', {}, nameParts(name)) : [],
+    );
+    if (found.length && !(await ask(t('Add these people?'), found, t('Add'), async () => {}, 'primary'))) {
+      return false;
+    }
+    const problems = new Map();
+    for (const person of people) {
+      problems.set(person.typed, await add(group, person));
+    }
+    input.value = [...problems.keys()].filter(typed => problems.get(typed)).join(', ');
+    added();
+    await refreshGroups();
+    if (input.value) {
+      throw wrong('members', [...problems.values()].filter(Boolean).join('\n'));
+    }
+    say(t('Everyone was added.'));
+  }
+  const note = !isManager(group) && h('p', { class: 'muted' }, t('The managers are notified of everyone you add.'));
+  const element = form([field(t('Add members'), input, hint), note], t('Add'), submit);
   element.append(nameCompletion(input, { plain: true }));
   return h('div', { class: 'settings' }, h('section', {}, element));
 }

@@ -1,49 +1,30 @@
 /** A group's settings: each member's own choices, and what managers and administrators decide for all. */
-import { inTurn } from '../../base/async.js';
 import { tell } from '../../base/events.js';
 import { rich, t } from '../../i18n/translate.js';
 import { administers } from '../../store/community.js';
-import { isMember, refreshGroups, removeMember, saveChoices, titleOf } from '../../store/groups.js';
+import { groupNamed, isMember, leaveGroup, saveChoices, titleOf } from '../../store/groups.js';
 import { call, path } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
-import { ask, sure } from '../../widgets/dialog.js';
+import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { changesOf, choice, form } from '../../widgets/form.js';
+import { savingAtOnce } from '../../widgets/saving.js';
 import { leaversOf } from '../member/bulk.js';
 import { erasedList, eraseNowFields, requireTyped, sendDeletion } from '../retention/pending.js';
 import { retentionSection } from '../retention/settings.js';
+import { askToChange } from '../standing/dialogs.js';
 import { descriptionFields, groupFacts } from './directory.js';
 
 /** @typedef {import('../../store/groups.js').Group} Group */
-
-/** Creates a box that saves itself. @param {Group} group @param {'notify' | 'hideFromHome'} name @param {string} label */
-function ownChoice(group, name, label) {
-  let saved = Boolean(group[name]);
-  const onchange = inTurn(() => {
-    const { checked } = box.firstChild;
-    return saveChoices(group.name, { [name]: checked }).then(
-      () => {
-        saved = checked;
-        say(t('Your choice was saved.'));
-      },
-      error => {
-        box.firstChild.checked = saved;
-        say(error.message);
-      },
-    );
-  });
-  const box = choice({ type: 'checkbox', name, checked: saved, onchange }, label);
-  return box;
-}
 
 /** @param {Group} group */
 function leave(group) {
   const effect = group.closed
     ? t('Your posts stay, and you can still delete them. To come back, you need a manager or a link.')
     : t('Your posts stay. You can join again while the group is open.');
-  return ask(rich('Leave {group}?', { group: titleOf(group) }), [h('p', {}, effect)], t('Leave group'), () =>
-    removeMember(group.name, me()).catch(error => {
+  return askToChange(rich('Leave {group}?', { group: titleOf(group) }), [effect], t('Leave group'), () =>
+    leaveGroup(group).catch(error => {
       throw error.reason === 'LAST_GROUP_MANAGER'
         ? new Error(t('You are the last manager. Make another member a manager first, or delete the group.'))
         : error;
@@ -55,19 +36,19 @@ function leave(group) {
 function settingsForm(group) {
   /** @param {Record<string, string>} values */
   async function save({ displayName, about, closed, managersOnly }) {
-    if (
-      closed &&
-      !(await sure(t('Close this group?'), t('All members stay. It can never be opened again.'), t('Close group')))
-    ) {
-      return false;
+    const changes = changesOf(
+      { displayName, about, managersOnly: Boolean(managersOnly), ...(closed && { closed: true }) },
+      group,
+    );
+    const send = () => call('PATCH', path`/v1/groups/${group.name}`, { body: { user: me(), ...changes } });
+    if (closed) {
+      const effect = t('All members stay. It can never be opened again.');
+      if (!(await askToChange(t('Close this group?'), [effect], t('Close group'), send))) {
+        return false;
+      }
+    } else if (Object.keys(changes).length) {
+      await send();
     }
-    const body = {
-      user: me(),
-      ...changesOf({ displayName, about, managersOnly: Boolean(managersOnly) }, group),
-      ...(closed && { closed: true }),
-    };
-    await call('PATCH', path`/v1/groups/${group.name}`, { body });
-    await refreshGroups();
     say(t('The settings were saved.'));
     tell('redraw');
   }
@@ -107,7 +88,7 @@ async function remove(group) {
       status,
     ],
     t('Delete group'),
-    async (/** @type {Record<string, string>} */ values, /** @type {() => boolean} */ isOpen) => {
+    async (values, isOpen) => {
       if (values.now) {
         requireTyped(values, group.name);
         status.textContent = t('Keep this page open. If the deletion is interrupted, start it again.');
@@ -129,8 +110,11 @@ export function settingsPart(group, { manages }) {
     'section',
     {},
     h('h2', {}, t('Your choices')),
-    ownChoice(group, 'notify', t('Notify me of every post')),
-    ownChoice(group, 'hideFromHome', t('Keep this group’s posts out of Home')),
+    choice({ type: 'checkbox', name: 'notify' }, t('Notify me of every post')),
+    choice({ type: 'checkbox', name: 'hideFromHome' }, t('Keep this group’s posts out of Home')),
+  );
+  savingAtOnce(own, group, change =>
+    saveChoices(group.name, change).then(() => ({ ...groupNamed(group.name), ...change })),
   );
   return {
     content: h(

@@ -127,6 +127,9 @@ function rolesByHeading(columns, headings) {
   });
 }
 
+/** Groups have digits or repeat, and language tags are in lower case. @param {string[]} cells */
+const areNames = cells => cells.every(cell => /^[^\p{Ll}\d]\D*$/u.test(cell)) && new Set(cells).size > cells.length / 2;
+
 /** @param {string[][]} columns @param {(text: string) => unknown} isGroup @returns {(Role | undefined)[]} */
 function rolesByPosition(columns, isGroup) {
   const groups = columns.map(cells => cells.filter(isGroup).length > cells.length / 2);
@@ -135,9 +138,14 @@ function rolesByPosition(columns, isGroup) {
   if (columns.some(cells => cells.length && cells.every(cell => mailboxes(cell)[0]?.name))) {
     rest.shift();
   }
+  const firstAddress = columns.findIndex(cells => cells.some(hasAddress));
   return columns.map((cells, i) => {
     if (cells.some(hasAddress)) {
       return 'address';
+    }
+    // In "Berg, Anna, anna@example.org", the second column continues the name.
+    if (i < firstAddress && rest[0] !== 'name' && !groups[i] && areNames(cells)) {
+      return 'firstName';
     }
     const isNumbering = i === 0 && cells.every(cell => /^\d+\.?$/.test(cell));
     return groups[i] ? 'group' : cells.length && !isNumbering ? rest.shift() : undefined;

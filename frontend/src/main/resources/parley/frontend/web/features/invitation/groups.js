@@ -1,7 +1,7 @@
 /** The field in which an inviter picks the groups that people also join. */
 import { t } from '../../i18n/translate.js';
 import { administers } from '../../store/community.js';
-import { isManager, myGroups, titleOf } from '../../store/groups.js';
+import { byTitle, isManager, myGroups } from '../../store/groups.js';
 import { call } from '../../transport/call.js';
 import { h } from '../../widgets/dom.js';
 import { choice, wrong } from '../../widgets/form.js';
@@ -10,7 +10,7 @@ import { fullName } from '../../widgets/group.js';
 /** @typedef {import('../../store/groups.js').Group} Group */
 
 /** Returns the first 1,000 groups. A later one can be picked in its own view. @returns {Promise<Group[]>} */
-export const allGroups = async () => (await call('GET', '/v1/groups?pageSize=1000')).groups ?? [];
+const offeredGroups = async () => (await call('GET', '/v1/groups?pageSize=1000')).groups ?? [];
 
 /** Administrators pick any groups, and staff at least one that they manage. @param {Group} [preselected] */
 export function groupPicker(preselected) {
@@ -27,7 +27,7 @@ export function groupPicker(preselected) {
 
   /** @param {Group[]} groups */
   function offer(groups) {
-    for (const group of groups.sort((a, b) => titleOf(a).localeCompare(titleOf(b), undefined, { numeric: true }))) {
+    for (const group of groups.sort(byTitle)) {
       const attributes = { type: 'checkbox', name: 'groups', value: group.name, checked: group === preselected };
       const option = choice(attributes, h('bdi', {}, fullName(group)));
       boxes.set(option.firstChild, group);
@@ -46,7 +46,7 @@ export function groupPicker(preselected) {
   }
 
   offer(preselected ? [preselected] : []);
-  const ready = Promise.resolve(administers() ? allGroups() : myGroups().filter(isManager)).then(
+  const ready = Promise.resolve(administers() ? offeredGroups() : myGroups().filter(isManager)).then(
     groups => offer(groups.filter(group => group.name !== preselected?.name)),
     error => {
       options.append(h('p', { class: 'problem', role: 'alert' }, error.message));

@@ -12,8 +12,6 @@ import { userLink } from '../../widgets/person.js';
  * @typedef {{number: number, label?: string, state: 'VALID' | 'USED' | 'WITHDRAWN' | 'EXPIRED', used?: number, usedBy?: string[], mailState?: 'QUEUED' | 'SENT' | 'FAILED', emailAddress?: string}} Link
  */
 
-const NAMES_PER_CALL = 50;
-
 /** @param {Invitation} invitation @param {Link} link */
 function stateWords({ people }, { state, used = 0 }) {
   if (state !== 'VALID') {
@@ -82,14 +80,6 @@ function linkRow(invitation, link) {
   return row;
 }
 
-/** Loads display names in requests whose addresses stay short. @param {Link[]} links */
-async function introduceUsers(links) {
-  const names = links.flatMap(link => link.usedBy ?? []);
-  for (let first = 0; first < names.length; first += NAMES_PER_CALL) {
-    await introduce(names.slice(first, first + NAMES_PER_CALL));
-  }
-}
-
 /**
  * Creates a list that loads each time that it is opened.
  *
@@ -102,7 +92,7 @@ export function singleLinks(invitation, counted) {
   const load = () =>
     call('GET', path`/v1/invitations/${invitation.index}/links`).then(
       async (/** @type {{links: Link[]}} */ { links }) => {
-        await introduceUsers(links);
+        await introduce(links.flatMap(link => link.usedBy ?? []));
         rows.replaceChildren(...links.map(link => linkRow(invitation, link)));
         problem.replaceChildren();
         counted(links.reduce((sum, link) => sum + (link.used ?? 0), 0));

@@ -3,28 +3,13 @@ import { dayOf, until } from '../../base/text.js';
 import { list, rich, t } from '../../i18n/translate.js';
 import { community, hostLabel, isMailReset, isOperator } from '../../store/community.js';
 import { call, pages, path, query, unlessGone } from '../../transport/call.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { pagedFeed, settle } from '../../widgets/feed.js';
 import { singleLinks } from './links.js';
 
-/**
- * An Invitation of parley.proto.
- *
- * @typedef {object} Invitation
- * @property {string} index
- * @property {string} by
- * @property {number} links
- * @property {string} [forUser]
- * @property {number} [people]
- * @property {number} [used]
- * @property {string[]} [groups]
- * @property {string} [createTime]
- * @property {string} [endTime]
- * @property {boolean} [finished]
- * @property {string} [firstLabel]
- * @property {HTMLElement} [outcome] added by {@link settle}
- */
+/** @typedef {Record<string, any> & {index: string}} Invitation an Invitation of parley.proto */
 
 /** @param {string} index */
 export const withdraw = (index, parameters = {}) =>
@@ -92,7 +77,7 @@ function invitationRow(invitation) {
     : count > 1
       ? [t('Withdraw all'), t('{count, plural, one {Withdraw this link?} other {Withdraw these # links?}}', { count })]
       : [t('Withdraw'), t('Withdraw this link?')];
-  const onclick = async () => {
+  const remove = async () => {
     const effects = [
       h('p', {}, t('This can’t be undone. People who have joined already stay.')),
       invitation.firstLabel && h('p', {}, t('The labels are erased.')),
@@ -102,7 +87,7 @@ function invitationRow(invitation) {
       settle(invitation, button, finished ? t('Deleted') : t('Withdrawn'));
     }
   };
-  const button = h('button', { 'data-action': finished ? 'delete-invitation' : 'withdraw', onclick }, label);
+  const button = actionButton(finished ? 'delete-invitation' : 'withdraw', label, remove);
   const words = h('div', { class: 'who' }, linkWords(invitation));
   const recount = (/** @type {number} */ used) =>
     words.replaceChildren(...linkWords({ ...invitation, used }).filter(Boolean));

@@ -1,11 +1,13 @@
 /** The dialog in which an administrator enters a list of people to invite by email. */
 import { readText } from '../../base/csv.js';
 import { language, t } from '../../i18n/translate.js';
+import { allGroups } from '../../store/groups.js';
+import { problemText } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { field, wrong } from '../../widgets/form.js';
+import { guard, review } from '../../widgets/unsaved.js';
 import { readClassList } from './class-list.js';
-import { allGroups } from './groups.js';
 import { preview } from './preview.js';
 import { daysField } from './sheet.js';
 
@@ -17,6 +19,7 @@ const LANGUAGES = (document.documentElement.dataset.languages ?? 'en').split(','
 export async function inviteByMail(group) {
   const groups = [...(group ? [group] : []), ...(await allGroups()).filter(other => other.name !== group?.name)];
   const people = h('textarea', { name: 'invitees', rows: '6', dir: 'ltr', wrap: 'off', spellcheck: 'false' });
+  guard(people, () => people.value.trim()); // a file fills it without an input event
   const problem = h('p', { class: 'problem', role: 'alert' });
   const file = h('input', { type: 'file', name: 'classList', onchange: openFile });
   async function openFile() {
@@ -31,8 +34,9 @@ export async function inviteByMail(group) {
       people.value = await readText(file.files[0]);
     } catch (error) {
       people.value = '';
-      problem.append(/** @type {Error} */ (error).message);
+      problem.append(problemText(error));
     }
+    review();
   }
   /** @param {import('./class-list.js').Answers} answers */
   function read(answers) {

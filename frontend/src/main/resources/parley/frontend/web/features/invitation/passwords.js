@@ -1,6 +1,7 @@
 /** Lets administrators make the links with which members choose a new password. */
 import { list, rich, t } from '../../i18n/translate.js';
 import { pages } from '../../transport/call.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask, openDialog } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { nameLabel } from '../../widgets/person.js';
@@ -35,12 +36,10 @@ export async function passwordLink({ name, singleSignOn }) {
 export async function withoutPassword() {
   const names = [];
   let searched = 0;
-  for await (const { users = [], nextPageToken } of pages('/v1/users')) {
-    for (const { name, hasPassword } of users) {
-      if (!hasPassword) {
-        names.push(name);
-      }
-    }
+  for await (const page of pages('/v1/users')) {
+    /** @type {{users?: {name: string, hasPassword?: boolean}[], nextPageToken?: string}} */
+    const { users = [], nextPageToken } = page;
+    names.push(...users.filter(user => !user.hasPassword).map(user => user.name));
     if (nextPageToken && ++searched === SEARCHED_PAGES_MAX) {
       return { names, isPart: true };
     }
@@ -55,12 +54,7 @@ export async function withoutPassword() {
  */
 export function passwordOffer({ names, isPart }, isLockedOut = false) {
   const status = h('p', { class: 'status', role: 'status' });
-  let isBusy = false;
   async function make() {
-    if (isBusy) {
-      return;
-    }
-    isBusy = true;
     const cards = [];
     try {
       for (const forUser of names) {
@@ -78,7 +72,6 @@ export function passwordOffer({ names, isPart }, isLockedOut = false) {
         { count: names.length, made: cards.length, reason: /** @type {Error} */ (error).message },
       );
     }
-    isBusy = false;
     if (cards.length) {
       await handOver(cards, t('Give each person only their own link. It works once, for one day.'));
     }
@@ -112,10 +105,7 @@ export function passwordOffer({ names, isPart }, isLockedOut = false) {
             command: h('code', {}, 'parley invite --without-password'),
           }),
         )
-      : [
-          h('button', { type: 'button', 'data-action': 'password-links', onclick: make }, t('Make links for them')),
-          status,
-        ],
+      : [actionButton('password-links', t('Make links for them'), make, { type: 'button' }), status],
   );
 }
 

@@ -7,12 +7,11 @@ import { h, say } from '../../widgets/dom.js';
 import { choice, wrong } from '../../widgets/form.js';
 import { fullName } from '../../widgets/group.js';
 import { handle } from '../../widgets/person.js';
-import { readmit } from '../standing/changes.js';
+import { readmit } from '../standing/dialogs.js';
 import { inBatches } from './class-list.js';
 
 /**
  * @typedef {import('../../store/groups.js').Group} Group
- * @typedef {import('../member/roster.js').Member} Member
  * @typedef {import('./class-list.js').Answers} Answers
  * @typedef {import('./class-list.js').ClassList} ClassList
  * @typedef {import('./class-list.js').Question} Question
@@ -20,13 +19,17 @@ import { inBatches } from './class-list.js';
  * @typedef {Row & {status: string, group?: string, formerMembers?: string[]}} CheckedRow see InviteeResult in parley.proto
  */
 
-/** Repeating this is safe, because hosts skip people who are invited. @param {Row[]} rows @param {object} options */
+/** Repeating this is safe, because hosts skip people who are invited. @param {Row[]} rows @param {{days: number, validateOnly?: boolean}} options */
 async function submit(rows, options) {
   /** @type {CheckedRow[]} */
   const checked = [];
   for (const batch of inBatches(rows)) {
     const body = { invitees: batch.map(row => row.invitee), ...options };
-    const { results } = await call('POST', '/v1/mail/invitations', { body, limited: true });
+    const { results } = await call('POST', '/v1/mail/invitations', {
+      body,
+      limited: true,
+      inBackground: options.validateOnly,
+    });
     checked.push(...batch.map((row, i) => ({ ...row, ...results[i] })));
   }
   return checked.sort((a, b) => a.line - b.line);
@@ -183,7 +186,7 @@ export async function preview(read, { groups, days }) {
       invitedAnyway.add(invitee.address.toLowerCase());
       return redraw();
     };
-    const restore = (/** @type {string} */ name) => readmit(/** @type {Member} */ ({ name })).then(redraw);
+    const restore = (/** @type {string} */ name) => readmit({ name }).finally(redraw);
     return h(
       'div',
       { class: 'ways-back' },

@@ -7,6 +7,7 @@ import { openDialog } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { field } from '../../widgets/form.js';
 import { qrCode } from '../../widgets/qr-code.js';
+import { guard, review } from '../../widgets/unsaved.js';
 
 /**
  * @typedef {object} Card
@@ -50,7 +51,6 @@ export async function makeLinks(body, options) {
 
 /** @param {Card} card */
 function cardElement({ address, number, label, groups = [], invitation: { forUser, people, endTime } }) {
-  const { name } = /** @type {{name?: string}} */ (community);
   return h(
     'div',
     { class: 'link-card' },
@@ -64,7 +64,7 @@ function cardElement({ address, number, label, groups = [], invitation: { forUse
         {},
         forUser
           ? t('Scan the code or open the link to choose a new password.')
-          : rich('Scan the code or open the link to join {community}.', { community: name || 'Parley' }),
+          : rich('Scan the code or open the link to join {community}.', { community: community.name || 'Parley' }),
       ),
       groups.length > 0 &&
         h(
@@ -89,7 +89,7 @@ async function drawCodes(sheet, cards) {
   const places = sheet.querySelectorAll('.qr');
   for (let first = 0; first < cards.length && sheet.isConnected; first += CODES_PER_CALL) {
     const texts = cards.slice(first, first + CODES_PER_CALL).map(card => card.address);
-    const { codes } = await call('POST', '/v1/qr-codes', { body: { texts } });
+    const { codes } = await call('POST', '/v1/qr-codes', { body: { texts }, inBackground: true });
     for (const [i, { rows }] of codes.entries()) {
       places[first + i].replaceChildren(qrCode(rows));
     }
@@ -97,7 +97,8 @@ async function drawCodes(sheet, cards) {
 }
 
 /**
- * Shows new links. The cluster cannot show them again, so the dialog warns before they are lost.
+ * Shows new links. The cluster cannot show them again, and the browser does not store them. So the page asks
+ * before they are lost.
  *
  * @param {Card[]} cards
  * @param {string} explanation
@@ -111,10 +112,16 @@ export async function handOver(cards, explanation) {
     { class: 'link-sheet', role: 'group', 'aria-label': t('Print preview'), tabindex: '0' },
     cards.map(cardElement),
   );
-  const status = h('p', { class: 'status', role: 'status' });
-  let mayClose = false;
+  const warning = t(
+    '{count, plural, one {Print, copy or download it now: Parley can’t show it again.} other {Print, copy or download them now: Parley can’t show them again.}}',
+    { count },
+  );
+  const question = t('{count, plural, one {Discard this link?} other {Discard these # links?}}', { count });
+  const status = h('p', { class: 'status', role: 'status', 'data-question': question, 'data-loss': warning });
+  let isKept = false;
+  guard(status, () => !isKept);
   const kept = (/** @type {string} */ words) => {
-    mayClose = true;
+    isKept = true;
     status.textContent = words;
   };
   const lines = h(
@@ -150,42 +157,18 @@ export async function handOver(cards, explanation) {
       window.print();
     }
   };
-  const warn = (/** @type {Event} */ event) => {
-    if (!mayClose) {
-      event.preventDefault();
-      kept(
-        t(
-          '{count, plural, one {You haven’t copied it yet. Close again to lose it.} other {You haven’t printed or copied them yet. Close again to lose them.}}',
-          { count },
-        ),
-      );
-    }
-  };
   const file = { href: URL.createObjectURL(new Blob([text, '\n'], { type: 'text/plain' })), download: 'links.txt' };
   const primary = { class: 'primary', autofocus: true };
   const { dialog, closed } = openDialog(
     title,
     h('h2', {}, title),
-    h(
-      'p',
-      {},
-      explanation,
-      ' ',
-      h(
-        'strong',
-        {},
-        t(
-          '{count, plural, one {Print, copy or download it now: Parley can’t show it again.} other {Print, copy or download them now: Parley can’t show them again.}}',
-          { count },
-        ),
-      ),
-    ),
+    h('p', {}, explanation, ' ', h('strong', {}, warning)),
     sheet,
     lines,
     status,
     h(
       'form',
-      { method: 'dialog', class: 'buttons', onsubmit: warn },
+      { method: 'dialog', class: 'buttons' },
       h(
         'button',
         { type: 'button', 'data-action': 'print', onclick: printSheet, ...(count > 1 && primary) },
@@ -200,7 +183,7 @@ export async function handOver(cards, explanation) {
       h('button', { 'data-action': 'close' }, t('Close')),
     ),
   );
-  dialog.addEventListener('cancel', warn);
+  review();
   let drawn = draw();
 
   // A modal dialog does not break across pages, so the printer gets a copy outside it.

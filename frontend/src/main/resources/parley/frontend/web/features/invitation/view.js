@@ -4,7 +4,7 @@ import { administers, community } from '../../store/community.js';
 import { titleOf } from '../../store/groups.js';
 import { onDemand } from '../../transport/modules.js';
 import { actionButton } from '../../widgets/action.js';
-import { h, say } from '../../widgets/dom.js';
+import { h } from '../../widgets/dom.js';
 import { field, form, wrong } from '../../widgets/form.js';
 import { readerIsOfficial } from '../../widgets/rights.js';
 import { groupPicker } from './groups.js';
@@ -64,7 +64,7 @@ function invitationForm(picker, made) {
       const body = { links, people, groups, labels: readLabels(values.labels), days: Number(values.days) };
       const cards = await makeLinks(body, { limited: true });
       made();
-      await handOver(
+      handOver(
         cards.map(card => ({ ...card, groups: picked.map(titleOf) })),
         t('Anyone who has a link can join.'),
       );
@@ -87,7 +87,7 @@ export function linksPart(group) {
     return feed.ready;
   }
   const picker = readerIsOfficial() ? groupPicker(group) : undefined;
-  const offer = () => offerPasswords().then(reload, error => say(error.message));
+  const offer = () => offerPasswords().then(reload);
   const byMail = async () => (await importMailInvitations()).inviteByMail(group).then(reload);
   const mailButton =
     community.sendsEmail && administers() && h('p', {}, actionButton('invite-by-mail', t('Invite by email'), byMail));
@@ -109,7 +109,7 @@ export function linksPart(group) {
           { class: 'muted footnote' },
           t('A member forgot their password? Choose Manage under Members.'),
           ' ',
-          h('button', { class: 'link', onclick: offer }, t('Find users without a password')),
+          actionButton('find-without-password', t('Find users without a password'), offer, { class: 'link' }),
         ),
     ],
   };

@@ -1,19 +1,20 @@
 /** The dialogs that act on several members. Each change is a call of its own, with its own entry in the audit log. */
 import { t } from '../../i18n/translate.js';
-import { refreshCommunity } from '../../store/community.js';
-import { call, path, query, Refused } from '../../transport/call.js';
-import { me } from '../../transport/session.js';
+import { removeMember, setMember } from '../../store/groups.js';
+import { Refused } from '../../transport/call.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { choice, field, wrong } from '../../widgets/form.js';
 import { fullName } from '../../widgets/group.js';
-import { nameLabel } from '../../widgets/person.js';
+import { badges, nameLabel } from '../../widgets/person.js';
 import { eraseNowFields, requireTyped, sendDeletion, undoDeletion } from '../retention/pending.js';
-import { endMembership, setStaff } from '../standing/changes.js';
-import { deletionEffect, endingEffect, standingTag, waysBack, withdrawChosen } from './manage.js';
+import { endMembership, restoreMembership, setStaff, stateOf } from '../standing/changes.js';
+import { isStateChanged } from '../standing/dialogs.js';
+import { lossNotice, standingTag } from '../standing/labels.js';
+import { deletionEffect, endingEffect, waysBack, withdrawChosen } from './manage.js';
 import { findMembers, isOrdinary } from './roster.js';
 
-/** @typedef {import('./roster.js').Member} Member */
+/** @typedef {import('../standing/changes.js').Member} Member */
 /** @typedef {import('../../store/groups.js').Group} Group */
 /** @typedef {Record<string, string>} Values */
 
@@ -21,12 +22,16 @@ const PROBLEMS_SHOWN_MAX = 5;
 
 /**
  * Lists people in a dialog. `apply` changes one after the other, and stops when the dialog closes. Those for whom it
- * fails stay in the list for the next attempt.
+ * fails stay in the list for the next attempt, unless they are no longer in the state that the list shows.
  *
  * @param {Member[]} users
  */
 function batch(users) {
-  const rows = new Map(users.map(user => [user, h('li', {}, nameLabel(user.name), ' ', standingTag(user))]));
+  const rows = new Map(
+    users.map(user => [user, h('li', {}, nameLabel(user.name), badges(user.name), ' ', standingTag(user))]),
+  );
+  /** @type {Member[]} */
+  const done = [];
   const element = h('ul', { class: 'batch', tabindex: '0', 'aria-label': t('Members') }, [...rows.values()]);
   /** @param {(user: Member) => Promise<unknown>} change */
   async function apply(change) {
@@ -37,21 +42,24 @@ function batch(users) {
       }
       try {
         await change(user);
-        rows.delete(user);
-        row.remove();
+        done.push(user);
       } catch (error) {
         if (!(error instanceof Refused)) {
           throw error;
         }
         problems.push(t('Couldn’t change {name}: {reason}', { name: user.name, reason: error.message }));
+        if (!isStateChanged(error)) {
+          continue;
+        }
       }
+      rows.delete(user);
+      row.remove();
     }
-    refreshCommunity();
     if (problems.length) {
       throw new Error(problems.slice(0, PROBLEMS_SHOWN_MAX).join('\n'));
     }
   }
-  return { element, apply };
+  return { element, apply, done };
 }
 
 /**
@@ -71,7 +79,24 @@ const DELETION = {
   label: t('Delete accounts'),
   fields: users => [...deletionEffect(users), ...eraseNowFields(nameOrCount(users))],
   prepare: (values, users) => values.now && requireTyped(values, nameOrCount(users)),
-  change: (user, { now }, isOpen) => sendDeletion(user, { now, ifPending: user.deletionPending || undefined }, isOpen),
+  change: (user, { now }, isOpen) =>
+    sendDeletion(user, { now, ifPending: user.deletionPending, ifState: stateOf(user) }, isOpen),
+};
+
+/** @type {Action} */
+const ENDING = {
+  label: t('End membership'),
+  fields: async users => [endingEffect(), lossNotice(users), await waysBack()],
+  prepare: withdrawChosen,
+  change: endMembership,
+};
+
+/** @type {Action} */
+const RESTORATION = {
+  label: t('Restore membership'),
+  look: 'primary',
+  fields: () => [h('p', {}, t('They can sign in and post again.'))],
+  change: restoreMembership,
 };
 
 /** The actions for accounts whose deletion is pending. @type {Record<string, Action>} */
@@ -94,30 +119,27 @@ const addition = groups => ({
       throw wrong('group', t('This can’t be empty.'));
     }
   },
-  change: (user, { group }) =>
-    call('PUT', path`/v1/groups/${group}/members/${user.name}`, { body: { user: me() }, limited: true }),
+  change: (user, { group }) => setMember(group, user.name),
 });
 
 /**
  * Returns the actions for a selection, by their names.
  *
+ * @param {Member[]} users
  * @param {Group[]} groups
  * @param {Group} [shown] the group by which the list is filtered
  * @returns {Record<string, Action>}
  */
-export const bulkActions = (groups, shown) => ({
-  'end-memberships': {
-    label: t('End membership'),
-    fields: async () => [endingEffect(), await waysBack()],
-    prepare: withdrawChosen,
-    change: endMembership,
-  },
+export const bulkActions = (users, groups, shown) => ({
+  ...(users.every(user => user.membershipEnded)
+    ? { 'restore-memberships': RESTORATION }
+    : { 'end-memberships': ENDING }),
   ...(groups.length > 0 && { 'add-to-group': addition(groups) }),
   ...(shown && {
     'remove-from-group': {
       label: t('Remove from group'),
       fields: () => [h('p', {}, h('bdi', {}, fullName(shown)))],
-      change: user => call('DELETE', path`/v1/groups/${shown.name}/members/${user.name}` + query({ user: me() })),
+      change: user => removeMember(shown.name, user.name),
     },
   }),
   'make-staff': { label: t('Mark as staff'), look: 'primary', change: user => setStaff(user, true) },
@@ -133,13 +155,13 @@ export async function confirmFor({ label, fields, prepare, change, look }, users
     people.element,
     ...((await fields?.(users)) ?? []),
   ];
-  const act = async (/** @type {Values} */ values, /** @type {() => boolean} */ isOpen) => {
+  const run = async (/** @type {Values} */ values, /** @type {() => boolean} */ isOpen) => {
     await prepare?.(values, users);
     hasBegun = true;
     await people.apply(user => change(user, values, isOpen));
   };
-  if (await ask(label, content, label, act, look)) {
-    say(t('Accounts changed: {count}', { count: users.length }));
+  if (await ask(label, content, label, run, look)) {
+    say(t('Accounts changed: {count}', { count: people.done.length }));
   }
   return hasBegun;
 }
@@ -169,6 +191,7 @@ export async function leaversOf(group) {
         t('Also end their membership'),
         h('small', {}, t('Otherwise they still read announcements and posts to everyone.')),
       ),
+      h('small', {}, t('Undoing the deletion won’t restore these memberships. You can restore them under Members.')),
     ),
     /** @param {Values} values */
     apply: values => values.endMemberships && people.apply(endMembership),

@@ -1,10 +1,12 @@
 /** Tells who stays when the community closes, because anybody may have signed up, and lets them wait for approval. */
 import { rich, t } from '../../i18n/translate.js';
-import { call, pages, path, unlessGone } from '../../transport/call.js';
+import { pages, unlessGone } from '../../transport/call.js';
 import { h } from '../../widgets/dom.js';
 import { choice } from '../../widgets/form.js';
+import { setStanding } from '../standing/changes.js';
+import { isStateChanged } from '../standing/dialogs.js';
 
-/** @typedef {{name: string, hasPassword?: boolean, standing?: string, staff?: boolean}} Person */
+/** @typedef {import('../standing/changes.js').Member} Person */
 
 const LISTED_MAX = 5_000;
 
@@ -42,7 +44,8 @@ export async function stayingFields() {
 export async function requireApproval() {
   for await (const user of readers()) {
     if (mayWait(user)) {
-      await unlessGone(call('PUT', path`/v1/users/${user.name}/standing`, { body: { standing: 'WAITING' } }));
+      // Somebody who was appointed or suspended meanwhile stays so.
+      await unlessGone(setStanding(user, 'WAITING')).catch(error => isStateChanged(error) || Promise.reject(error));
     }
   }
 }

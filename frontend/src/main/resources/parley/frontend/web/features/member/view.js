@@ -1,24 +1,28 @@
 /** The Members view, in which administrators filter and select people. */
 import { inTurn } from '../../base/async.js';
 import { tell } from '../../base/events.js';
+import { follow } from '../../base/follow.js';
 import { dayOf } from '../../base/text.js';
 import { list, t } from '../../i18n/translate.js';
-import { titleOf } from '../../store/groups.js';
+import { allGroups, byTitle, titleOf } from '../../store/groups.js';
+import { knownOf, personNamed } from '../../store/people.js';
 import { query } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
-import { openDialog } from '../../widgets/dialog.js';
-import { h, say } from '../../widgets/dom.js';
-import { Feed, settle } from '../../widgets/feed.js';
+import { h, say, showing } from '../../widgets/dom.js';
+import { Feed } from '../../widgets/feed.js';
 import { choice, searchForm } from '../../widgets/form.js';
 import { fullName } from '../../widgets/group.js';
 import { nameLink } from '../../widgets/person.js';
 import { pendingDeletions } from '../retention/pending.js';
+import { keepMembersFresh } from '../standing/changes.js';
+import { choose, menuButton } from '../standing/dialogs.js';
+import { standingMark } from '../standing/labels.js';
 import { bulkActions, confirmFor, PENDING_ACTIONS } from './bulk.js';
-import { manageButton, standingTag } from './manage.js';
-import { findMembers, isOrdinary, KINDS, loadGroups, loadMembers } from './roster.js';
+import { manageButton } from './manage.js';
+import { findMembers, isOrdinary, KINDS, loadMembers } from './roster.js';
 
-/** @typedef {import('./roster.js').Member} Member */
+/** @typedef {import('../standing/changes.js').Member} Member */
 /** @typedef {import('./roster.js').Filter} Filter */
 /** @typedef {Map<string, import('../../store/groups.js').Group>} Groups */
 
@@ -30,28 +34,27 @@ const filterIn = ({ q, standing, group, noOtherGroup }) => ({
   noOtherGroup: Boolean(noOtherGroup),
 });
 
-/** @param {Record<string, import('./bulk.js').Action>} actions */
-async function chooseAction(actions) {
-  const buttons = Object.entries(actions).map(([value, { label, look }]) =>
-    h('button', { value, class: !look && 'danger', 'data-action': value }, label),
-  );
-  const cancel = h('button', { value: '', class: 'link' }, t('Cancel'));
-  return actions[
-    await openDialog(t('Members'), h('form', { method: 'dialog', class: 'menu' }, buttons, cancel)).closed
-  ];
-}
+/** @param {Member} user */
+const factsOf = ({ createTime, hasPassword, hasSecondFactor }) =>
+  [
+    createTime && t('Joined {day}.', { day: dayOf(createTime) }),
+    createTime && !hasPassword && t('No password.'),
+    hasSecondFactor && t('Has a second factor.'),
+  ]
+    .filter(Boolean)
+    .join(' ');
 
 /** The members who match one filter. The feed draws only rows near the screen, so the selection is kept here. */
 class MemberList {
-  /** @type {Map<string, Member>} */
-  #selected = new Map();
+  /** @type {Set<string>} */
+  #selected = new Set();
   #count = h('span', { role: 'status' });
   #all = actionButton('select-all', t('Select all'), () => this.#toggleAll(), { class: 'link' });
   #act = actionButton('manage-selection', t('Manage'), () => this.#manage(), { class: 'primary', disabled: true });
 
-  /** @param {Filter} filter @param {Groups} groups @param {() => void} reload @param {() => void} onChange */
-  constructor(filter, groups, reload, onChange) {
-    this.onChange = onChange;
+  /** @param {Filter} filter @param {Groups} groups @param {() => void} reload @param {() => void} changed */
+  constructor(filter, groups, reload, changed) {
+    this.changed = changed;
     this.reload = reload;
     this.filter = filter;
     this.groups = groups;
@@ -63,61 +66,47 @@ class MemberList {
       key: (/** @type {Member} */ user) => Number(user.id),
     });
     this.feed.start();
+    keepMembersFresh(this.feed.element);
     this.element = h('div', {}, h('div', { class: 'selection' }, this.#all, this.#count, this.#act), this.feed.element);
   }
 
   /** @param {Member} user */
-  #facts({ groups = [], createTime, hasPassword, hasSecondFactor }) {
-    const titles = groups.map(name => h('bdi', {}, titleOf(this.groups.get(name) ?? { name })));
-    return [
-      h('small', { 'data-groups': true }, list(titles)),
-      h(
-        'small',
-        {},
-        createTime && [t('Joined {day}.', { day: dayOf(createTime) }), ' '],
-        !hasPassword && t('No password.'),
-        hasSecondFactor && t('Has a second factor.'),
-      ),
-    ];
-  }
-
-  /** @param {Member & {outcome?: HTMLElement}} user */
-  #row(user) {
-    const { name } = user;
-    const who = h('div', { class: 'who' });
+  #row({ name, groups = [] }) {
+    const titles = groups.map((/** @type {string} */ name) => h('bdi', {}, titleOf(this.groups.get(name) ?? { name })));
     const box = h('input', {
       type: 'checkbox',
       value: name,
       checked: this.#selected.has(name),
       'aria-label': t('Select {name}', { name }),
-      onchange: () => this.#select(user, box.checked),
+      onchange: () => this.#select(name, box.checked),
     });
-    const draw = () => {
-      box.disabled = name === me() || user.isRemoved;
-      const tag = user.standing !== 'ADMINISTRATOR' && standingTag(user);
-      who.replaceChildren(nameLink(name), tag || '', ...this.#facts(user));
+    follow(
+      box,
+      () => name === me() || knownOf(name).isRemoved,
+      isBarred => box.toggleAttribute('disabled', Boolean(isBarred)),
+    );
+    const changed = () => {
+      this.#select(name, false);
+      this.changed();
     };
-    const changed = (/** @type {Member} */ now) => {
-      Object.assign(user, now, { groups: user.groups });
-      draw();
-      this.#select(user, false);
-      this.onChange();
-      if (user.isRemoved) {
-        settle(user, button, t('Deleted'));
-      }
-    };
-    const button = manageButton(name, changed, { look: 'link' });
-    draw();
-    return h('article', { class: 'person', 'data-user': name, tabindex: '-1' }, box, who, user.outcome ?? button);
+    const who = [nameLink(name), standingMark(name), h('small', { 'data-groups': true }, list(titles))];
+    return h(
+      'article',
+      { class: 'person', 'data-user': name, 'data-member': name, tabindex: '-1' },
+      box,
+      h(
+        'div',
+        { class: 'who' },
+        who,
+        showing(h('small'), () => factsOf(personNamed(name)), String),
+      ),
+      manageButton(name, changed, { look: 'link' }),
+    );
   }
 
-  /** @param {Member} user @param {boolean} isSelected */
-  #select(user, isSelected) {
-    if (isSelected) {
-      this.#selected.set(user.name, user);
-    } else {
-      this.#selected.delete(user.name);
-    }
+  /** @param {string} name @param {boolean} isSelected */
+  #select(name, isSelected) {
+    this.#selected[isSelected ? 'add' : 'delete'](name);
     this.#drawSelection();
   }
 
@@ -129,7 +118,7 @@ class MemberList {
         ? (/** @type {Member} */ user) => user.name !== me()
         : isOrdinary;
       const { users, hasMore } = await findMembers(this.filter, isWanted);
-      this.#selected = new Map(users.map(user => [user.name, user]));
+      this.#selected = new Set(users.map(user => user.name));
       if (hasMore) {
         say(t('These are only the first {count}.', { count: users.length }));
       } else if (isWanted === isOrdinary) {
@@ -150,15 +139,19 @@ class MemberList {
   }
 
   async #manage() {
-    const action = await chooseAction(
+    const users = [...this.#selected].map(personNamed).filter(user => !user.isRemoved);
+    const actions =
       this.filter.standing === 'PENDING'
         ? PENDING_ACTIONS
-        : bulkActions([...this.groups.values()], this.groups.get(this.filter.group ?? '')),
+        : bulkActions(users, [...this.groups.values()], this.groups.get(this.filter.group ?? ''));
+    const buttons = Object.entries(actions).map(([value, { label, look }]) =>
+      menuButton(value, label, !look && 'danger'),
     );
-    if (action && (await confirmFor(action, [...this.#selected.values()]))) {
+    const action = actions[await choose(t('Members'), buttons)];
+    if (action && (await confirmFor(action, users))) {
       tell('outdated');
       this.reload();
-      this.onChange();
+      this.changed();
     }
   }
 }
@@ -174,9 +167,6 @@ function filterControls({ q, standing, group, noOtherGroup }, groups, changed) {
   const current = query(group ? { group } : { standing, noOtherGroup });
   /** @param {string} label @param {Filter} value */
   const option = (label, value) => h('option', { value: query(value), selected: query(value) === current }, label);
-  const sorted = [...groups.values()].sort((a, b) =>
-    titleOf(a).localeCompare(titleOf(b), undefined, { numeric: true }),
-  );
   const select = h(
     'select',
     { name: 'filter', 'aria-label': t('Filter members') },
@@ -186,20 +176,22 @@ function filterControls({ q, standing, group, noOtherGroup }, groups, changed) {
       'optgroup',
       { label: t('Groups') },
       option(t('In no group'), { noOtherGroup: true }),
-      sorted.map(one => option(fullName(one), { group: one.name })),
+      [...groups.values()].sort(byTitle).map(one => option(fullName(one), { group: one.name })),
     ),
   );
   const only = choice(
     { type: 'checkbox', name: 'noOtherGroup', checked: noOtherGroup },
     t('Only those in no other group'),
   );
-  only.hidden = !group;
+  const former = choice({ type: 'checkbox', name: 'former', checked: standing === 'FORMER' }, t('Only former members'));
+  only.hidden = former.hidden = !group;
   function onchange() {
     const wanted = { ...filterIn(Object.fromEntries(new URLSearchParams(select.value))), q };
-    only.hidden = !wanted.group;
-    changed(wanted.group ? { ...wanted, noOtherGroup: only.firstChild.checked } : wanted);
+    const narrowed = { noOtherGroup: only.firstChild.checked, standing: former.firstChild.checked ? 'FORMER' : '' };
+    only.hidden = former.hidden = !wanted.group;
+    changed(wanted.group ? { ...wanted, ...narrowed } : wanted);
   }
-  return h('div', { class: 'member-filter', onchange }, select, only);
+  return h('div', { class: 'member-filter', onchange }, select, only, former);
 }
 
 /** @param {Record<string, string>} parameters */
@@ -208,8 +200,16 @@ export function membersPart(parameters) {
   const place = h('div', { class: 'members' }, h('div', { class: 'gap' }, t('Loading…')));
   const pending = h('div');
   const drawPending = inTurn(async () => pending.replaceChildren(await pendingDeletions()));
-  const ready = Promise.all([loadGroups(), drawPending()]).then(
-    ([groups]) => {
+  const keptBySearch = h('span', { hidden: true });
+  /** @param {Filter} wanted */
+  function keepForSearch({ standing, group, noOtherGroup }) {
+    const kept = new URLSearchParams(query({ show: 'members', standing, group, noOtherGroup }));
+    keptBySearch.replaceChildren(...[...kept].map(([name, value]) => h('input', { type: 'hidden', name, value })));
+  }
+  keepForSearch(filter);
+  const ready = Promise.all([allGroups(), drawPending()]).then(
+    ([all]) => {
+      const groups = new Map(all.map(group => [group.name, group]));
       const results = h('div', { tabindex: '-1' });
       /** @param {Filter} wanted */
       function draw(wanted) {
@@ -219,6 +219,7 @@ export function membersPart(parameters) {
         };
         const members = new MemberList(wanted, groups, reload, drawPending);
         results.replaceChildren(members.element);
+        keepForSearch(wanted);
         return members.feed.ready;
       }
       place.replaceChildren(filterControls(filter, groups, draw), results);
@@ -226,6 +227,5 @@ export function membersPart(parameters) {
     },
     error => place.replaceChildren(error.message),
   );
-  const show = h('input', { type: 'hidden', name: 'show', value: 'members' });
-  return { ready, content: [pending, searchForm(filter.q, t('Find members'), show, '/community'), place] };
+  return { ready, content: [pending, searchForm(filter.q, t('Find members'), keptBySearch, '/community'), place] };
 }

@@ -8,9 +8,9 @@ import { choice } from '../../widgets/form.js';
 /**
  * @param {string} index
  * @param {boolean} isActedOn preselects the result. Otherwise there is no default, because the reporter is told it
- * @returns {Promise<string>} the outcome to show; empty if the report is still open
+ * @returns {Promise<boolean>} whether the report is closed
  */
-export async function closeReport(index, isActedOn) {
+export function closeReport(index, isActedOn) {
   const radio = { type: 'radio', name: 'result' };
   const fields = [
     h('p', {}, t('This erases the report and its copies. It deletes no post or message.')),
@@ -27,15 +27,12 @@ export async function closeReport(index, isActedOn) {
     ),
     h('p', { class: 'muted' }, t('The person who reported this sees the result, but not your name.')),
   ];
-  let outcome = '';
   /** @param {{result?: string}} values */
   async function send({ result }) {
     if (!result) {
       throw new Error(t('Choose a result.'));
     }
     await unlessGone(call('DELETE', path`/v1/reports/${index}` + query({ result })));
-    outcome = t('report|Closed');
   }
-  await ask(t('Close this report?'), fields, t('Close report'), send, 'primary');
-  return outcome;
+  return ask(t('Close this report?'), fields, t('Close report'), send, 'primary');
 }

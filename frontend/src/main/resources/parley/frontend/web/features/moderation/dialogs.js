@@ -6,6 +6,7 @@ import { displayName, setBlocked } from '../../store/people.js';
 import { deletePost } from '../../store/posts.js';
 import { call, path, query, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { choice, field, wrong } from '../../widgets/form.js';
@@ -143,17 +144,9 @@ export async function report(name, post, what = 'post') {
   }
 }
 
-/**
- * Creates the button that reports a person whose posts and messages a block hides.
- *
- * @returns {HTMLElement}
- */
+/** Creates the button that reports a person whose posts and messages a block hides. @returns {HTMLElement} */
 export const reportSomeoneButton = () =>
-  h(
-    'button',
-    { class: 'link if-administered', 'data-action': 'report-someone', onclick: () => report() },
-    t('Report someone'),
-  );
+  actionButton('report-someone', t('Report someone'), report, { class: 'link if-administered' });
 
 // ------------------------------------------------------------ administrators
 

@@ -6,7 +6,7 @@ import { h } from '../../widgets/dom.js';
 
 /** Quotes rules. One that was given up has only its number. @param {number[]} numbers */
 export function ruleList(numbers) {
-  const { rules = [] } = /** @type {{rules?: string[]}} */ (community);
+  const { rules = [] } = community;
   const items = numbers.map(number => {
     const text = rules[number - 1];
     return h('li', {}, text ? rich('Rule {number}: “{text}”', { number, text }) : t('Rule {number}', { number }));

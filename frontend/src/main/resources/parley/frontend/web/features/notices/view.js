@@ -6,7 +6,9 @@ import { privateKey, rememberOwn } from '../../drafts/private.js';
 import { t } from '../../i18n/translate.js';
 import { access, administers, community, communityKnown, refreshCommunity } from '../../store/community.js';
 import { call } from '../../transport/call.js';
+import { actionButton } from '../../widgets/action.js';
 import { NOTICE_TITLES } from '../../widgets/community.js';
+import { confirmDiscarding } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { field, form } from '../../widgets/form.js';
 import { linked } from '../../widgets/links.js';
@@ -75,9 +77,11 @@ function editor(kind, saved) {
   }
 
   async function save() {
-    await call('PATCH', ADDRESS, { body: { [kind]: text.value } });
-    await refreshCommunity();
-    tell('outdated');
+    if (text.value !== saved) {
+      await call('PATCH', ADDRESS, { body: { [kind]: text.value } });
+      await refreshCommunity();
+      tell('outdated');
+    }
     leave();
     say(t('Saved'));
   }
@@ -98,7 +102,8 @@ function editor(kind, saved) {
   ];
   const hint = t('Everyone can read this text, also without signing in. To remove the notice, empty it.');
   const element = form([field(t('Text'), text, hint), ...(kind === 'privacy' ? start : [])], t('Save'), save);
-  element.lastChild.prepend(h('button', { type: 'button', 'data-action': 'cancel', onclick: leave }, t('Cancel')));
+  const cancel = async () => (text.value === saved || (await confirmDiscarding())) && leave();
+  element.lastChild.prepend(actionButton('cancel', t('Cancel'), cancel, { type: 'button' }));
   guard(element, () => text.value !== saved && text.value !== recall(key)); // another tab may have replaced the draft
   return h('section', { class: 'notice-editor' }, element);
 }

@@ -1,16 +1,15 @@
 /** The reader's own followers, and the people who ask to become one. */
-import { tell } from '../../base/events.js';
 import { rich, t } from '../../i18n/translate.js';
 import { displayName } from '../../store/people.js';
 import { call, path } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
-import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, icon } from '../../widgets/dom.js';
 import { settle } from '../../widgets/feed.js';
 import { actionMenu, menuItem } from '../../widgets/menu.js';
 import { nameLabel } from '../../widgets/person.js';
 import { peopleFeed, personRow } from '../../widgets/relations.js';
+import { requestButtons } from '../standing/dialogs.js';
 
 /** @typedef {{name: string, locked?: boolean, outcome?: HTMLElement}} User */
 
@@ -21,34 +20,16 @@ export function lockMark({ locked }) {
 }
 
 /** Creates the buttons that decide a request. The outcome then replaces them. @param {User} user the requester */
-export function decisionButtons(user) {
-  const address = path`/v1/users/${me()}/followRequests/${user.name}`;
-  const values = { name: displayName(user.name) };
-  /** @param {string} method @param {string} outcome */
-  const decide = (method, outcome) => async () => {
-    await call(method, address);
-    settle(user, buttons, outcome);
-    tell('outdated');
-  };
-  const buttons = h(
-    'div',
-    { class: 'buttons' },
-    actionButton('decline', t('Decline'), decide('DELETE', t('Declined')), {
-      'aria-label': t('Decline {name}', values),
-    }),
-    actionButton('approve', t('Approve'), decide('PUT', t('Approved')), {
-      class: 'primary',
-      'aria-label': t('Approve {name}', values),
-    }),
+export const decisionButtons = user =>
+  requestButtons(user, displayName(user.name), approves =>
+    call(approves ? 'PUT' : 'DELETE', path`/v1/users/${me()}/followRequests/${user.name}`),
   );
-  return buttons;
-}
 
 /** @param {User} user */
 function requestRow(user) {
   const row = personRow({ ...user, followsViewer: false });
   row.querySelector(':scope > button')?.remove();
-  row.append(user.outcome ?? decisionButtons(user));
+  row.append(decisionButtons(user));
   return row;
 }
 

@@ -105,7 +105,7 @@ async function setBoostsHidden(name, hideBoosts) {
 /** @param {Person} user */
 function personMenu(user) {
   const { name } = user;
-  const manage = () => managePerson(name, ({ isRemoved }) => tell('redraw', isRemoved && '/community?show=members'));
+  const manage = () => managePerson(name, ({ isRemoved }) => isRemoved && tell('redraw', '/community?show=members'));
   function state() {
     const { mutedByViewer: isMuted, blockedByViewer: isBlocked, relationship } = knownOf(name);
     return {

@@ -10,11 +10,11 @@ import { me } from '../../transport/session.js';
 import { h, icon, say, showing } from '../../widgets/dom.js';
 import { avatar, badges, handle, nameLabel } from '../../widgets/person.js';
 import { followerCount, muteEnd, peopleFeed, personRow } from '../../widgets/relations.js';
-import { standingTag } from '../member/manage.js';
 import { followerRow, lockMark } from '../people/followers.js';
 import { addPins } from '../pin/list.js';
 import { contentOf } from '../post/content.js';
 import { mediaFeed, pollingFeed, tokenFeed } from '../post/lists.js';
+import { standingTag } from '../standing/labels.js';
 import { loadRelationship, otherActions, ownActions, privateNote } from './actions.js';
 import { fieldList, headerPicture } from './details.js';
 
@@ -82,7 +82,7 @@ function postList({ name, blockedByViewer }, withReplies, place) {
 const marks = user => [
   user.followsViewer && [h('span', { class: 'tag' }, t('follows you')), ' '],
   user.mutedByViewer && [h('span', { class: 'tag', 'data-muted': true, title: muteEnd(user) }, t('person|muted')), ' '],
-  user.standing !== 'ADMINISTRATOR' && standingTag(user),
+  standingTag(user),
   lockMark(user),
 ];
 
@@ -111,7 +111,12 @@ const names = name =>
     ' ',
     badges(name),
     ' ',
-    withFields(h('span', { class: 'parts' }), name, 'followsViewer mutedByViewer muteEndTime standing locked', marks),
+    withFields(
+      h('span', { class: 'parts' }),
+      name,
+      'followsViewer mutedByViewer muteEndTime standing membershipEnded deletionPending locked',
+      marks,
+    ),
   );
 
 /** @param {User} user */

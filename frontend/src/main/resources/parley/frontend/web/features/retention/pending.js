@@ -3,7 +3,7 @@
 import { tell } from '../../base/events.js';
 import { until } from '../../base/text.js';
 import { rich, t } from '../../i18n/translate.js';
-import { administers, isOperator, refreshCommunity } from '../../store/community.js';
+import { administers, isOperator } from '../../store/community.js';
 import { call, path, query, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
@@ -13,18 +13,7 @@ import { choice, field, wrong } from '../../widgets/form.js';
 import { disposable } from '../../widgets/unsaved.js';
 import { isSuspended } from './notice.js';
 
-/**
- * A PendingDeletion of parley.proto.
- *
- * @typedef {object} Deletion
- * @property {string} name
- * @property {string} [displayName]
- * @property {boolean} [group]
- * @property {string} [by]
- * @property {boolean} [byAdministrator]
- * @property {number} [pendingMinutes]
- * @property {boolean} [erasing]
- */
+/** @typedef {Record<string, any> & {name: string}} Deletion a PendingDeletion of parley.proto */
 /** @typedef {Record<string, string>} Values */
 
 const LISTED_MAX = 1_000;
@@ -56,7 +45,9 @@ export function eraseNowFields(name) {
   const typed = Object.assign(confirmation(name), { hidden: true });
   const onchange = () => {
     typed.hidden = !box.firstChild.checked;
-    box.closest('form').querySelector('[data-undoable]').hidden = !typed.hidden;
+    for (const note of box.closest('form').querySelectorAll('[data-undoable]')) {
+      note.hidden = !typed.hidden;
+    }
   };
   const box = choice({ type: 'checkbox', name: 'now', onchange }, t('Erase now'));
   return [box, typed];
@@ -74,14 +65,14 @@ export const erasedList = items =>
  * Deletes an account or a group.
  *
  * @param {Deletion} target
- * @param {{now?: unknown, rule?: string, ifPending?: boolean}} options
+ * @param {{now?: unknown, rule?: string, ifPending?: boolean, ifState?: string}} options
  * @param {() => boolean} isWanted false ends the retries, unless erasing has begun
  */
-export async function sendDeletion({ name, group }, { now, rule, ifPending }, isWanted) {
+export async function sendDeletion({ name, group }, { now, rule, ifPending, ifState }, isWanted) {
   const wait = now ? undefined : true;
   const address = group
     ? path`/v1/groups/${name}` + query({ user: me(), wait, ifPending })
-    : path`/v1/users/${name}` + query({ rule, wait, ifPending });
+    : path`/v1/users/${name}` + query({ rule, wait, ifPending, ifState });
   for (let isDone = false, hasBegun = false; !isDone; hasBegun = true) {
     const answer = await unlessGone(call('DELETE', address, hasBegun ? {} : { isWanted }));
     isDone = !group || !answer || answer.done;
@@ -97,7 +88,7 @@ export const eraseNow = target =>
     rich('Erase {name} now?', { name: target.displayName || target.name }),
     [confirmation(target.name)],
     t('Erase now'),
-    async (/** @type {Values} */ values, /** @type {() => boolean} */ isOpen) => {
+    async (values, isOpen) => {
       requireTyped(values, target.name);
       await sendDeletion(target, { now: true, ifPending: true }, isOpen);
     },
@@ -106,7 +97,6 @@ export const eraseNow = target =>
 /** @param {string} words */
 function changed(words) {
   say(words);
-  refreshCommunity();
   tell('redraw');
 }
 

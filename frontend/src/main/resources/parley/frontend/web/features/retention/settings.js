@@ -79,16 +79,21 @@ function ruleForm(retention, group, redraw) {
   /** @param {number} wanted */
   const set = wanted => change('PUT', '/v1/retention', { group, days: wanted });
 
+  /** Another administrator may have changed the rule. */
+  const presentRule = async () =>
+    (await call('GET', `/v1/retention${query({ group })}`))[group ? 'group' : 'community'] ?? {};
+
   /** @param {Record<string, string>} values */
   async function save(values) {
     const wanted = Number(values.days);
     if (!input.checkValidity()) {
       throw wrong('days', t('Enter a whole number from 1 to {max}.', { max: formatNumber(DAYS_MAX) }));
     }
-    // Another administrator may have changed the rule, and only an unchanged or longer one needs no question.
-    /** @type {Retention} */
-    const now = await call('GET', `/v1/retention${query({ group })}`);
-    const rule = (group ? now.group : now.community) ?? {};
+    if (wanted === (pendingDays || days)) {
+      return redraw();
+    }
+    // Only an unchanged or longer rule needs no question.
+    const rule = await presentRule();
     if (!wanted || wanted >= (rule.days || Infinity) || wanted === rule.pendingDays) {
       await set(wanted);
     } else {
@@ -103,9 +108,8 @@ function ruleForm(retention, group, redraw) {
 
   const input = h('input', { name: 'days', type: 'number', min: 1, max: DAYS_MAX, value: pendingDays || days || '' });
   const hint = t('Leave this empty to turn the rule off. Turning it on or shortening it waits a day.');
-  const withdraw = actionButton('withdraw-retention', t('Withdraw the new rule'), () => set(days).then(redraw), {
-    type: 'button',
-  });
+  const keepPresent = async () => set((await presentRule()).days ?? 0).then(redraw);
+  const withdraw = actionButton('withdraw-retention', t('Withdraw the new rule'), keepPresent, { type: 'button' });
   return form(
     [
       pendingDays > 0 && h('p', {}, withdraw),

@@ -1,42 +1,50 @@
-/** Changes a person's standing and staff role, for the views of members and of invitations. */
-import { t } from '../../i18n/translate.js';
-import { refreshCommunity } from '../../store/community.js';
-import { meet } from '../../store/people.js';
-import { call, path } from '../../transport/call.js';
-import { ask } from '../../widgets/dialog.js';
-import { h } from '../../widgets/dom.js';
-import { nameLabel } from '../../widgets/person.js';
+/** Reads and changes a person's standing and staff role. Each change names the state that the page has shown. */
+import { learnMembers } from '../../store/people.js';
+import { isInWindow, keepFresh } from '../../store/scheduler.js';
+import { call, path, query } from '../../transport/call.js';
 
-/** @typedef {import('../member/roster.js').Member} Member */
+/** @typedef {import('../../store/people.js').Person} Member `isRemoved` marks an account that no longer exists */
 
-/**
- * Changes a person in the cluster and in `user`.
- *
- * @param {Member} user
- * @param {'standing' | 'staff'} part
- * @param {object} body
- */
-async function change(user, part, body) {
-  const changed = await call('PUT', path`/v1/users/${user.name}/${part}`, { body });
-  const { standing, membershipEnded, staff } = changed;
-  Object.assign(user, { standing, membershipEnded, staff });
-  meet([changed]);
+const NAMES_PER_CALL = 100;
+
+/** Returns the User.State of parley.proto. @param {Member} user @returns {string} */
+export function stateOf({ standing = 'MEMBER', membershipEnded, deletionPending, wasMember }) {
+  if (standing === 'WAITING') {
+    return wasMember ? 'WAITING_MEMBER' : 'APPLICANT';
+  }
+  return deletionPending ? 'DELETION_PENDING' : membershipEnded ? 'FORMER_MEMBER' : standing;
 }
 
-/** @param {Member} user @param {string} standing @param {number} [rule] */
-export async function setStanding(user, standing, rule) {
-  await change(user, 'standing', { standing, rule });
-  refreshCommunity();
+/** Loads the present state of people. It names no viewer, so that no block hides one. @param {string[]} names */
+export async function reloadMembers(names) {
+  for (const wanted = [...new Set(names)]; wanted.length; ) {
+    const part = wanted.splice(0, NAMES_PER_CALL);
+    /** @type {{users?: Member[]}} */
+    const response = await call('GET', `/v1/users:batchGet${query({ names: part })}`);
+    const present = part.map(name => response.users?.find(user => user.name === name) ?? { name, isRemoved: true });
+    learnMembers(response, present);
+  }
 }
 
-/** @param {Member} user */
-export const endMembership = user => change(user, 'standing', { standing: 'SUSPENDED', membershipEnded: true });
+/** Keeps the people up to date whose rows, marked with `data-member`, are on the screen. @param {Element} list */
+export const keepMembersFresh = list =>
+  keepFresh(list, () => {
+    const seen = [...list.querySelectorAll('[data-member]')].filter(row => isInWindow(row, innerHeight));
+    return reloadMembers(seen.map(row => row.getAttribute('data-member') ?? ''));
+  });
 
-/** @param {Member} user @param {boolean} staff */
-export const setStaff = (user, staff) => change(user, 'staff', { staff });
+/** @param {Member} shown @param {string} standing @param {{rule?: number, membershipEnded?: boolean}} [more] */
+export const setStanding = (shown, standing, more) =>
+  call('PUT', path`/v1/users/${shown.name}/standing`, {
+    body: { standing, ...more, ifState: stateOf(shown), ifStaff: Boolean(shown.staff) },
+  });
 
-/** @param {Member} user */
-export function readmit(user) {
-  const effect = h('p', {}, t('They can sign in and post again.'));
-  return ask(nameLabel(user.name), [effect], t('Restore membership'), () => setStanding(user, 'MEMBER'), 'primary');
-}
+/** @param {Member} shown */
+export const endMembership = shown => setStanding(shown, 'SUSPENDED', { membershipEnded: true });
+
+/** It never ends a suspension. @param {{name: string}} user */
+export const restoreMembership = ({ name }) => setStanding({ name, membershipEnded: true }, 'MEMBER');
+
+/** @param {Member} shown @param {boolean} staff */
+export const setStaff = (shown, staff) =>
+  call('PUT', path`/v1/users/${shown.name}/staff`, { body: { staff, ifState: stateOf(shown) } });
