@@ -115,7 +115,7 @@ test('continues after a refused row, and stops when canceled', async () => {
   await browser.take().answer({ error: 'gone' }, 404);
   await browser.take().answer({});
   assert.deepEqual(columns(await importing, 'line'), ['1', '3']);
-  await browser.assertSilent();
+  assert.deepEqual(browser.requests, []);
 });
 
 test('names all remaining rows once no host answers', async () => {
@@ -151,7 +151,11 @@ test('asks to follow a locked account, and reports that the row waits', async ()
 });
 
 for (const [kind, column, expected] of [
-  ['follows', 'Show boosts', ['followees/bob', 'relationships/bob', 'followees/eve']],
+  [
+    'follows',
+    'Show boosts',
+    ['followees/bob?allowRequest=true', 'relationships/bob', 'followees/eve?allowRequest=true'],
+  ],
   ['mutes', 'Hide notifications', ['muted/bob?keepNotifications=true', 'muted/eve']],
 ]) {
   test(`imports the column "${column}"`, async () => {
@@ -166,5 +170,21 @@ for (const [kind, column, expected] of [
       await request.answer({});
     }
     assert.equal((await importing).length, 0);
+  });
+}
+
+for (const [kind, relation] of [
+  ['follows', 'followedByViewer'],
+  ['mutes', 'mutedByViewer'],
+  ['blocks', 'blockedByViewer'],
+]) {
+  test(`the store knows imported ${kind} at once`, async () => {
+    const browser = new Browser();
+    const { importRows, knownOf } = await browser.open().load('features/my-data/importer.js', 'store/people.js');
+    const importing = importRows([MATCHES[0]], kind, () => true);
+    await settle();
+    await browser.take().answer({});
+    await importing;
+    assert.equal(knownOf('bob')[relation], true);
   });
 }

@@ -81,3 +81,15 @@ test('an upload or a download that times out does not ask for a check', async ()
   const { page } = await open();
   assert.doesNotMatch(new page.Refused(504, { reason: 'TIMED_OUT' }).message, /whether it worked/);
 });
+
+test('a secret stays until the reader confirms it, and the browser asks before a reload', async () => {
+  const { tab, document, warns } = await open();
+  (await tab.load('widgets/secret.js')).showSecret('Token', ['s3cret']);
+  assert.equal(await warns(), true);
+  document.querySelector('dialog').close();
+  await settle();
+  assert.match(document.querySelector('dialog[open]').textContent, /s3cret/);
+  document.querySelector('dialog').close('saved');
+  await settle();
+  assert.deepEqual([document.querySelector('dialog'), await warns()], [null, false]);
+});

@@ -262,13 +262,16 @@ test('no dialog and no view can bypass the question', () => {
   assert.deepEqual(using(/contenteditable|attachShadow/i), [], 'shell/unsaved.js sees only ordinary fields');
   assert.deepEqual(
     using(/beforeunload/),
-    [
-      'drafts/attachments.js',
-      'features/factors/recovery-codes.js',
-      'features/sheet/view.js',
-      'widgets/action.js',
-      'widgets/unsaved.js',
-    ],
-    'use guard for input. The others protect a running upload, codes that are shown once, and a running answer',
+    ['drafts/attachments.js', 'features/sheet/view.js', 'widgets/action.js', 'widgets/unsaved.js'],
+    'use guard for input. The others protect a running upload, and a running answer',
   );
+});
+
+test('a phone’s top bar links to Upcoming while that has entries', async () => {
+  const page = await openPage('/tags');
+  const link = page.window.document.querySelector('.bar > [href="/upcoming"]');
+  assert.equal(link.hasAttribute('hidden'), true);
+  page.window.localStorage.setItem('parley.hasUpcoming', 'true');
+  await page.go('/scheduled');
+  assert.equal(link.hasAttribute('hidden'), false);
 });

@@ -24,7 +24,7 @@ interface OwnTimelines extends Operated {
       curator.click("main a[href^='/lists/']");
       curator.click("main a[href$='show=members']");
       curator.click("[data-member]");
-      curator.awaitShown("You added this person to the list.");
+      curator.awaitShown("Saved");
       curator.click("main .views a");
       curator.awaitRead(List.of("We sing at six"));
       curator.goTo("/@tenor");

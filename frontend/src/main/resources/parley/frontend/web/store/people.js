@@ -107,6 +107,10 @@ function reloadRelation(name) {
   people.want(me(), true);
 }
 
+/** Shows the reader's saved profile at once, in all tabs. @param {Person} user */
+export const learnOwnProfile = ({ name, displayName, about, picture, header, fields }) =>
+  relate(name, { displayName, about, picture, header, fields });
+
 /** Follows a person, or asks to if the account is locked, or ends either. @param {string} name @param {boolean} follows */
 export async function setFollowing(name, follows) {
   const address = path`/v1/users/${me()}/followees/${name}`;

@@ -237,6 +237,9 @@ export async function call(method, address, options = {}) {
     : (isPlain ? share : send.bind(null, method))(address, options);
 }
 
+/** Returns a value by which the cluster recognizes a repeated creation. */
+export const newRequestId = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
+
 /** Resolves with nothing if a call finds nothing, which an earlier attempt may have removed. @param {Promise<any>} answer */
 export const unlessGone = answer => answer.catch(error => (error.status === 404 ? undefined : Promise.reject(error)));
 

@@ -19,6 +19,9 @@ export function cancelButton(label = t('Cancel')) {
   return button;
 }
 
+/** Creates the row of buttons that close a dialog with their value. @param {Element[]} buttons */
+export const closingButtons = (...buttons) => h('form', { method: 'dialog', class: 'buttons' }, buttons);
+
 /** Returns the open dialogs, ending with the one on top. */
 export const openDialogs = () => [...document.querySelectorAll('dialog')].filter(dialog => dialog.hasAttribute('open'));
 
@@ -144,21 +147,11 @@ addEventListener('keydown', event => {
  * @param {string} action
  */
 export async function sure(question, explanation, action) {
-  const { closed } = openDialog(
-    question,
-    h(
-      'form',
-      { method: 'dialog' },
-      h('h2', {}, question),
-      h('p', {}, explanation),
-      h(
-        'div',
-        { class: 'buttons' },
-        h('button', { value: '' }, t('Cancel')),
-        h('button', { value: 'yes', class: 'danger', 'data-action': 'confirm' }, action),
-      ),
-    ),
+  const buttons = closingButtons(
+    h('button', { value: '' }, t('Cancel')),
+    h('button', { value: 'yes', class: 'danger', 'data-action': 'confirm' }, action),
   );
+  const { closed } = openDialog(question, h('h2', {}, question), h('p', {}, explanation), buttons);
   return (await closed) === 'yes';
 }
 

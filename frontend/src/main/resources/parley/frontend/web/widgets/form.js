@@ -27,6 +27,10 @@ export function field(label, input, hint) {
   return input.type === 'password' ? h('div', { class: 'password' }, element, passwordToggle(input)) : element;
 }
 
+/** Creates the field for the reader's present password. @param {string} label @param {string} name @param {unknown} [hint] */
+export const passwordField = (label, name, hint) =>
+  field(label, h('input', { name, type: 'password', autocomplete: 'current-password' }), hint);
+
 /** @param {HTMLInputElement} input */
 function passwordToggle(input) {
   // Browsers would correct a visible password, and may send it to a spelling service.

@@ -25,10 +25,9 @@ function errorIn(frame) {
  *
  * @param {string} user
  * @param {Record<string, string>} credentials
- * @param {(message: string) => void} report
  * @param {(error: Error) => void} [fail]
  */
-function submit(user, credentials, report, fail = error => report(error.message)) {
+function submit(user, credentials, fail = error => say(error.message)) {
   const fields = { ...credentials, language, time_zone: new Intl.DateTimeFormat().resolvedOptions().timeZone };
   document.getElementById(FRAME)?.remove();
   const frame = h('iframe', { id: FRAME, name: FRAME, hidden: true });
@@ -41,13 +40,13 @@ function submit(user, credentials, report, fail = error => report(error.message)
   frame.addEventListener('load', () => frame.contentDocument?.URL !== 'about:blank' && fail(errorIn(frame)));
   request.submit();
   request.remove();
-  report(t('Your archive will appear in your browser’s downloads.'));
+  say(t('Your archive will appear in your browser’s downloads.'));
 }
 
-/** Downloads the reader's archive. @param {(message: string) => void} report shows the result */
-export async function downloadArchive(report) {
+/** Downloads the reader's archive. */
+export async function downloadArchive() {
   await call('GET', path`/v1/users/${me()}/tokens`); // finds a host that answers, and notices an ended session
-  submit(me(), { access_token: token() }, report);
+  submit(me(), { access_token: token() });
 }
 
 /**
@@ -67,11 +66,11 @@ function downloadAsFormerMember(name, password) {
       return say(message);
     }
     say([]);
-    askForSecondFactor(required, async proof => submit(name, proof, say, fail), isFirst ? undefined : message).catch(
+    askForSecondFactor(required, async proof => submit(name, proof, fail), isFirst ? undefined : message).catch(
       error => error instanceof Cancelled || say(error.message),
     );
   }
-  submit(name, { password }, say, fail);
+  submit(name, { password }, fail);
 }
 
 /**

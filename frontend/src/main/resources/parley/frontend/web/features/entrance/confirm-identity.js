@@ -5,7 +5,7 @@ import { call, path } from '../../transport/call.js';
 import { me, replaceToken, token } from '../../transport/session.js';
 import { cancelButton, openDialog } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
-import { field, form, wrong } from '../../widgets/form.js';
+import { form, passwordField, wrong } from '../../widgets/form.js';
 import { Cancelled, passkeyChallenge, requestToken, tokenForPassword } from './credentials.js';
 import { passkeyButton } from './passkey-sign-in.js';
 import { getPasskey, passkeysWork } from './webauthn.js';
@@ -56,7 +56,7 @@ async function byDialog() {
   const element = form(
     [
       h('input', { type: 'text', autocomplete: 'username', value: me(), hidden: true }),
-      field(t('Password'), h('input', { name: 'password', type: 'password', autocomplete: 'current-password' })),
+      passwordField(t('Password'), 'password'),
     ],
     t('Continue'),
     submit,

@@ -2,6 +2,7 @@
 import { t } from '../../i18n/translate.js';
 import { community, communityKnown } from '../../store/community.js';
 import { setSession } from '../../transport/session.js';
+import { problemText } from '../../widgets/action.js';
 import { h, say } from '../../widgets/dom.js';
 import { form } from '../../widgets/form.js';
 import { passkeyChallenge, requestToken } from './credentials.js';
@@ -64,7 +65,7 @@ export function passkeySignIn(done) {
         console.info('The browser suggests no passkeys.', error),
       );
       if (passkey) {
-        await signIn(passkey).catch(error => say(error.message));
+        await signIn(passkey).catch(error => say(problemText(error)));
       }
     }
   }

@@ -4,18 +4,10 @@ import { community, communityKnown } from '../../store/community.js';
 import { call } from '../../transport/call.js';
 import { h } from '../../widgets/dom.js';
 import { field, form, wrong } from '../../widgets/form.js';
-import { entrance } from './parts.js';
+import { entrance, usernameInput } from './parts.js';
 
 function requestForm() {
-  const input = h('input', {
-    name: 'account',
-    autocomplete: 'username',
-    autocapitalize: 'none',
-    spellcheck: 'false',
-    inputmode: 'email',
-    dir: 'ltr',
-    required: true,
-  });
+  const input = usernameInput({ name: 'account', inputmode: 'email' });
   /** @param {Record<string, string>} values */
   async function send({ account }) {
     if (!account.trim()) {

@@ -5,7 +5,7 @@ import { audience, community, isClosed, maySignUp } from '../../store/community.
 import { path } from '../../transport/call.js';
 import { onDemand } from '../../transport/modules.js';
 import { h, say } from '../../widgets/dom.js';
-import { field, form, wrong } from '../../widgets/form.js';
+import { field, form, passwordField, wrong } from '../../widgets/form.js';
 import { signIn } from './credentials.js';
 import { entrance, linkTo, notice, usernameInput } from './parts.js';
 import { passkeySignIn } from './passkey-sign-in.js';
@@ -93,11 +93,7 @@ export function loginView({ name = '', invitation, go }, kept = 0) {
     form(
       [
         field(t('Username'), usernameInput({ value: name, autocomplete: 'username webauthn' })),
-        field(
-          t('Password'),
-          h('input', { name: 'password', type: 'password', autocomplete: 'current-password' }),
-          passwordHint(),
-        ),
+        passwordField(t('Password'), 'password', passwordHint()),
       ],
       t('Sign in'),
       async (/** @type {Record<string, string>} */ values) => {

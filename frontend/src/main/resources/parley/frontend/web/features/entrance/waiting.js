@@ -1,8 +1,10 @@
 /** The view of a person who waits for approval. The page leaves it when an administrator has decided. */
 import { t } from '../../i18n/translate.js';
 import { community, isClosed, refreshCommunity } from '../../store/community.js';
+import { whileSeen } from '../../store/scheduler.js';
 import { call, path } from '../../transport/call.js';
 import { me, setSession } from '../../transport/session.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { entrance, notice, signOutButton } from './parts.js';
@@ -32,9 +34,9 @@ export function waitingView() {
       'div',
       { class: 'buttons start' },
       signOutButton(),
-      !community.wasMember && h('button', { class: 'danger', onclick: withdraw }, t('Withdraw request')),
+      !community.wasMember && actionButton('withdraw', t('Withdraw request'), withdraw, { class: 'danger' }),
     ),
   );
-  const timer = setInterval(() => view.element.isConnected && !document.hidden && refreshCommunity(), WAITING_POLL_MS);
-  return { ...view, end: () => clearInterval(timer) };
+  whileSeen(view.element, WAITING_POLL_MS, refreshCommunity);
+  return view;
 }

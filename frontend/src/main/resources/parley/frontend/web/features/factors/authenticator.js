@@ -1,11 +1,13 @@
 /** Sets up, replaces and turns off the authenticator app. */
 import { t } from '../../i18n/translate.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { field, wrong } from '../../widgets/form.js';
 import { actionMenu, menuItem } from '../../widgets/menu.js';
 import { qrCode } from '../../widgets/qr-code.js';
-import { callFresh, copyButton, factorHeading, lastFactorWarning, otherSessionsChoice } from './changes.js';
+import { copyButton } from '../../widgets/secret.js';
+import { callFresh, factorHeading, lastFactorWarning, otherSessionsChoice } from './changes.js';
 import { showFirstCodes } from './recovery-codes.js';
 
 /** @typedef {import('./changes.js').Factors} Factors */
@@ -73,7 +75,7 @@ const turnOff = factors =>
 /** @param {Factors} factors @param {import('./changes.js').Change} change */
 export function authenticatorPart(factors, change) {
   const { authenticator } = factors;
-  const onclick = () => change(() => setUp(factors));
+  const start = () => change(() => setUp(factors));
   const isOn = authenticator === 'ON';
   return h(
     'div',
@@ -81,10 +83,10 @@ export function authenticatorPart(factors, change) {
     factorHeading(
       t('Authenticator app'),
       isOn ? t('Turned on') : t('Get one-time codes from an app on your phone.'),
-      !isOn && h('button', { 'data-action': 'set-up-authenticator', onclick }, t('Set up')),
+      !isOn && actionButton('set-up-authenticator', t('Set up'), start),
       authenticator !== 'OFF' &&
         actionMenu(
-          isOn ? menuItem('replace-authenticator', 'write', t('Replace'), onclick) : null,
+          isOn ? menuItem('replace-authenticator', 'write', t('Replace'), start) : null,
           menuItem('turn-off-authenticator', 'remove', t('Turn off'), () => change(() => turnOff(factors))),
         ),
     ),

@@ -5,27 +5,12 @@ import { me } from '../../transport/session.js';
 import { h } from '../../widgets/dom.js';
 import { choice } from '../../widgets/form.js';
 import { confirmIdentity } from '../entrance/confirm-identity.js';
+import { signOnAgain } from '../entrance/sign-on.js';
 
+/** @typedef {Record<string, any> & {passkeys?: Record<string, any>[]}} Factors a SecondFactors of parley.proto */
 /**
- * @typedef {object} Passkey
- * @property {string} id
- * @property {string} label
- * @property {string} createTime
- * @property {string} [lastUseTime]
- * @property {boolean} [userVerified]
- * @property {boolean} [discoverable] undefined if the browser that created it did not tell
- *
- * @typedef {object} Factors a SecondFactors message
- * @property {boolean} [enabled]
- * @property {'OFF' | 'ON' | 'LOST_IN_RESTORE'} authenticator
- * @property {Passkey[]} [passkeys]
- * @property {number} [recoveryCodesLeft]
- * @property {string[]} [recoveryCodes]
- * @property {boolean} [required]
- * @property {boolean} [freshSignIn]
- *
  * @typedef {(dialog: () => Promise<unknown>, options?: {needsSignIn?: boolean}) => Promise<void>} Change
- *   opens a dialog that may change the factors, and then redraws them. It reports its own errors
+ *   opens a dialog that may change the factors, and then redraws them
  */
 
 /** @returns {Promise<Factors>} */
@@ -38,14 +23,19 @@ export const loadFactors = () => call('GET', path`/v1/users/${me()}/second-facto
  * @param {string} method
  * @param {string} address below the reader's own
  * @param {object} [body]
+ * @param {import('../../transport/call.js').Options} [options]
  */
-export async function callFresh(method, address, body) {
-  const send = () => call(method, path`/v1/users/${me()}` + address, { body, limited: true });
+export async function callFresh(method, address, body, options) {
+  const send = () => call(method, path`/v1/users/${me()}` + address, { body, limited: true, ...options });
   try {
     return await send();
   } catch (error) {
-    if (error instanceof Refused && error.reason === 'FRESH_SIGN_IN_REQUIRED' && (await confirmIdentity())) {
-      return send();
+    if (error instanceof Refused && error.reason === 'FRESH_SIGN_IN_REQUIRED') {
+      if ((await call('GET', path`/v1/users/${me()}`)).singleSignOn) {
+        await signOnAgain();
+      } else if (await confirmIdentity()) {
+        return send();
+      }
     }
     throw error;
   }
@@ -74,21 +64,3 @@ export const lastFactorWarning = ({ passkeys = [], authenticator, required }) =>
  */
 export const factorHeading = (title, state, ...buttons) =>
   h('div', { class: 'factor-heading' }, h('div', {}, h('h3', {}, title), h('small', {}, state)), buttons);
-
-/** Creates a button that copies the text of an element. @param {Element} source @param {object} [attributes] */
-export function copyButton(source, attributes) {
-  function onclick() {
-    getSelection()?.selectAllChildren(source);
-    // Pages without encryption have no navigator.clipboard.
-    if (document.execCommand('copy')) {
-      getSelection()?.removeAllRanges();
-      button.textContent = t('Copied.');
-    }
-  }
-  const button = h(
-    'button',
-    { type: 'button', 'data-action': 'copy', 'aria-live': 'polite', onclick, ...attributes },
-    t('Copy'),
-  );
-  return button;
-}

@@ -3,6 +3,7 @@ import { dayOf } from '../../base/text.js';
 import { rich, t } from '../../i18n/translate.js';
 import { community } from '../../store/community.js';
 import { path, unlessGone } from '../../transport/call.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { field, wrong } from '../../widgets/form.js';
@@ -13,7 +14,7 @@ import { callFresh, factorHeading, lastFactorWarning, otherSessionsChoice } from
 import { showFirstCodes } from './recovery-codes.js';
 
 /** @typedef {import('./changes.js').Factors} Factors */
-/** @typedef {import('./changes.js').Passkey} Passkey */
+/** @typedef {Record<string, any>} Passkey of parley.proto */
 /** @typedef {import('./changes.js').Change} Change */
 
 /** A label has up to 200 bytes, and a UTF-16 unit takes up to three. */
@@ -62,7 +63,7 @@ const rename = ({ id, label }) =>
     t('Rename passkey'),
     [labelField(deviceName(label))],
     t('Save'),
-    (/** @type {object} */ body) => callFresh('PATCH', path`/passkeys/${id}`, body),
+    body => body.label === deviceName(label) || callFresh('PATCH', path`/passkeys/${id}`, body),
     'primary',
   );
 
@@ -77,7 +78,7 @@ const remove = ({ id, label }, factors) =>
 
 /** @param {Passkey} passkey @param {Factors} factors @param {Change} change */
 function passkeyRow(passkey, factors, change) {
-  const { id, label, createTime, lastUseTime, userVerified, discoverable = true } = passkey;
+  const { id, label, createTime, lastUseTime, userVerified, discoverable = true } = passkey; // some browsers do not tell
   return h(
     'li',
     { 'data-passkey': id },
@@ -116,14 +117,14 @@ function obstacle() {
 export function passkeysPart(factors, change) {
   const works = passkeysWork(community);
   const rows = (factors.passkeys ?? []).map(passkey => passkeyRow(passkey, factors, change));
-  const onclick = () => change(() => add(factors));
   return h(
     'div',
     { 'data-factor': 'passkeys' },
     factorHeading(
       t('Passkeys'),
       works ? t('Sign in with your fingerprint, face, PIN or security key.') : obstacle(),
-      works && h('button', { 'data-action': 'add-passkey', 'aria-label': t('Add a passkey'), onclick }, t('Add')),
+      works &&
+        actionButton('add-passkey', t('Add'), () => change(() => add(factors)), { 'aria-label': t('Add a passkey') }),
     ),
     rows.length > 0 && h('ul', { class: 'devices' }, rows),
   );

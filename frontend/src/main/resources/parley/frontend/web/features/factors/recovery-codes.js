@@ -2,10 +2,12 @@
 import { t } from '../../i18n/translate.js';
 import { community } from '../../store/community.js';
 import { me } from '../../transport/session.js';
-import { openDialog, sure } from '../../widgets/dialog.js';
+import { actionButton } from '../../widgets/action.js';
+import { sure } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { save } from '../../widgets/download.js';
-import { callFresh, copyButton, factorHeading } from './changes.js';
+import { copyButton, showSecret } from '../../widgets/secret.js';
+import { callFresh, factorHeading } from './changes.js';
 
 /** @typedef {import('./changes.js').Factors} Factors */
 
@@ -17,47 +19,23 @@ function download(codes) {
   save(new File([[title, '', ...codes, ''].join('\n')], 'recovery-codes.txt', { type: 'text/plain' }));
 }
 
-/** Resolves to whether the reader has confirmed that the codes are saved. @param {string[]} codes */
-async function openCodes(codes) {
-  const title = t('Save your recovery codes');
+/** @param {string[]} codes */
+function showCodes(codes) {
   const list = h('pre', { class: 'recovery-codes', dir: 'ltr' }, codes.join('\n'));
-  const { dialog, closed } = openDialog(
-    title,
-    h('h2', {}, title),
-    h(
-      'p',
-      {},
-      t('If you lose your passkey or phone, sign in with your password and one of these codes. Each works once.'),
-      ' ',
-      h('strong', {}, t('Parley can’t show them again.')),
-    ),
-    list,
-    h(
-      'form',
-      { method: 'dialog', class: 'buttons' },
-      copyButton(list, { autofocus: true }),
-      h('button', { type: 'button', 'data-action': 'download-codes', onclick: () => download(codes) }, t('Download')),
-      h('button', { class: 'primary', value: 'saved', 'data-action': 'codes-saved' }, t('I’ve saved them')),
-    ),
+  const advice = h(
+    'p',
+    {},
+    t('If you lose your passkey or phone, sign in with your password and one of these codes. Each works once.'),
+    ' ',
+    h('strong', {}, t('Parley can’t show them again.')),
   );
-  dialog.addEventListener('cancel', (/** @type {Event} */ event) => event.preventDefault());
-  return (await closed) === 'saved';
-}
-
-/**
- * Shows new codes until the reader confirms or is signed out. Browsers close any dialog at the second Escape, and so
- * does the router when a required setup ends. The dialog then opens again.
- *
- * @param {string[]} codes
- */
-async function showCodes(codes) {
-  const owner = me();
-  const warn = (/** @type {Event} */ event) => event.preventDefault();
-  addEventListener('beforeunload', warn);
-  for (let isSaved = false; !isSaved && me() === owner; ) {
-    isSaved = await openCodes(codes);
-  }
-  removeEventListener('beforeunload', warn);
+  return showSecret(
+    t('Save your recovery codes'),
+    [advice, list],
+    copyButton(list, { autofocus: true }),
+    actionButton('download-codes', t('Download'), () => download(codes), { type: 'button' }),
+    h('button', { class: 'primary', value: 'saved', 'data-action': 'codes-saved' }, t('I’ve saved them')),
+  );
 }
 
 /** @param {string} explanation */
@@ -90,14 +68,7 @@ export const recoveryPart = ({ recoveryCodesLeft: count = 0 }, change) =>
     factorHeading(
       t('Recovery codes'),
       t('{count, plural, one {# code left} other {# codes left}}', { count }),
-      h(
-        'button',
-        {
-          'data-action': 'renew-codes',
-          onclick: () => change(() => renew(t('Your current codes will stop working.'))),
-        },
-        t('Renew'),
-      ),
+      actionButton('renew-codes', t('Renew'), () => change(() => renew(t('Your current codes will stop working.')))),
     ),
     count <= FEW_CODES && h('p', { class: 'caution' }, t('Renew your codes, so that you can’t be locked out.')),
   );

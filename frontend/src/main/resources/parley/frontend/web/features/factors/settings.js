@@ -1,7 +1,7 @@
 /** The section of the settings in which the reader manages second factors. */
 
 import { t } from '../../i18n/translate.js';
-import { h, say } from '../../widgets/dom.js';
+import { h } from '../../widgets/dom.js';
 import { confirmIdentity } from '../entrance/confirm-identity.js';
 import { authenticatorPart } from './authenticator.js';
 import { loadFactors } from './changes.js';
@@ -11,8 +11,6 @@ import { recoveryPart } from './recovery-codes.js';
 /** @typedef {import('./changes.js').Factors} Factors */
 
 const TITLE = t('Two-factor authentication');
-
-/** @param {string} text */
 
 /** Creates the section for an account with single sign-on. */
 export const providerFactors = () =>
@@ -36,7 +34,7 @@ function summary({ enabled, required }) {
 /**
  * Creates the section, which redraws itself after each change.
  *
- * @param {() => Promise<unknown>} onchange called when the factors or the reader's tokens may have changed
+ * @param {() => Promise<unknown>} [onchange] called when the factors may have changed
  * @returns {Promise<HTMLElement>}
  */
 export async function factorSettings(onchange) {
@@ -44,7 +42,6 @@ export async function factorSettings(onchange) {
   const heading = h('h2', { tabindex: '-1' });
   const content = h('div');
   const section = h('section', { class: 'factors' }, heading, content);
-  let isChanging = false;
 
   function draw() {
     const hadFocus = content.contains(document.activeElement);
@@ -62,7 +59,7 @@ export async function factorSettings(onchange) {
 
   async function reload() {
     const drawn = JSON.stringify({ ...factors, freshSignIn: undefined });
-    [factors] = await Promise.all([loadFactors(), onchange()]);
+    [factors] = await Promise.all([loadFactors(), onchange?.()]);
     // After a cancelled dialog, its button keeps the focus.
     if (JSON.stringify({ ...factors, freshSignIn: undefined }) !== drawn) {
       draw();
@@ -71,16 +68,14 @@ export async function factorSettings(onchange) {
 
   /** @type {import('./changes.js').Change} */
   async function change(dialog, { needsSignIn = true } = {}) {
-    if (isChanging) {
-      return; // a double click must not open two dialogs
-    }
-    isChanging = true;
-    const report = (/** @type {Error} */ error) => say(error.message);
-    const run = async () => (!needsSignIn || factors.freshSignIn || (await confirmIdentity())) && dialog();
-    await run().catch(report);
-    isChanging = false;
-    if (section.isConnected) {
-      await reload().catch(report);
+    try {
+      if (!needsSignIn || factors.freshSignIn || (await confirmIdentity())) {
+        await dialog();
+      }
+    } finally {
+      if (section.isConnected) {
+        await reload();
+      }
     }
   }
 

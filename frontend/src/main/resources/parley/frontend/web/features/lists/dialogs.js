@@ -1,11 +1,12 @@
 /** Creates and changes the reader's lists of people. */
 import { tell } from '../../base/events.js';
 import { t } from '../../i18n/translate.js';
-import { call, path } from '../../transport/call.js';
+import { call, newRequestId, path } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
-import { ask, openDialog } from '../../widgets/dialog.js';
-import { h, say } from '../../widgets/dom.js';
+import { ask, closingButtons, openDialog } from '../../widgets/dialog.js';
+import { h } from '../../widgets/dom.js';
 import { changesOf, choice, field } from '../../widgets/form.js';
+import { savingAtOnce } from '../../widgets/saving.js';
 
 /** @typedef {{id: string, title: string, repliesPolicy: string, exclusive?: boolean, memberIds?: string[]}} UserList */
 
@@ -21,6 +22,10 @@ export const listAddress = id => path`/v1/users/${me()}/lists/${id}`;
 /** @returns {Promise<UserList[]>} */
 export const loadLists = async () => (await call('GET', path`/v1/users/${me()}/lists`)).lists ?? [];
 
+/** @param {object} settings @param {string} requestId lets the cluster recognize a repetition @returns {Promise<UserList>} */
+export const createList = (settings, requestId = newRequestId()) =>
+  call('POST', path`/v1/users/${me()}/lists`, { body: { ...settings, requestId }, limited: true });
+
 /**
  * Asks for the settings of a list, and saves them. Resolves with whether it did.
  *
@@ -28,7 +33,7 @@ export const loadLists = async () => (await call('GET', path`/v1/users/${me()}/l
  * @param {string[]} [addMemberIds]
  */
 export function editList(list, addMemberIds) {
-  const requestId = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  const requestId = newRequestId();
   const options = Object.entries(REPLIES).map(([value, label]) =>
     choice({ type: 'radio', name: 'repliesPolicy', value, checked: value === (list?.repliesPolicy ?? 'LIST') }, label),
   );
@@ -40,42 +45,36 @@ export function editList(list, addMemberIds) {
   /** @param {Record<string, string>} values */
   async function save(values) {
     const settings = { ...values, exclusive: Boolean(values.exclusive) };
-    const body = { ...(list ? changesOf(settings, list) : settings), addMemberIds };
-    await (list
-      ? call('PATCH', listAddress(list.id), { body })
-      : call('POST', path`/v1/users/${me()}/lists`, { body: { ...body, requestId }, limited: true }));
+    const body = changesOf(settings, list ?? {});
+    if (!list) {
+      await createList({ ...settings, addMemberIds }, requestId);
+    } else if (Object.keys(body).length) {
+      await call('PATCH', listAddress(list.id), { body });
+    }
     tell('outdated');
   }
   return ask(list ? t('Edit list') : t('New list'), fields, t('Save'), save, 'primary');
 }
 
 /**
- * Creates a checkbox that adds a person to a list, or removes them. It saves each change in order.
+ * Creates a checkbox that adds a person to a list, or removes them.
  *
  * @param {UserList} list
  * @param {string} userId
  * @param {Node | string} label
  */
 export function memberChoice(list, userId, label) {
-  let saved = Boolean(list.memberIds?.includes(userId));
-  let saving = Promise.resolve();
-  /** @param {{target: HTMLInputElement}} event */
-  function onchange({ target }) {
-    const { checked } = target;
-    const body = { [checked ? 'addMemberIds' : 'removeMemberIds']: [userId] };
-    saving = saving
-      .then(async () => {
-        list.memberIds = (await call('PATCH', listAddress(list.id), { body, limited: true })).memberIds;
-        saved = checked;
-        tell('outdated');
-        say(checked ? t('You added this person to the list.') : t('You removed this person from the list.'), true);
-      })
-      .catch(error => {
-        target.checked = saved;
-        say(error.message);
-      });
-  }
-  return choice({ type: 'checkbox', 'data-member': userId, checked: saved, onchange }, label);
+  const saved = () => ({ member: list.memberIds?.includes(userId) });
+  return savingAtOnce(
+    choice({ type: 'checkbox', name: 'member', 'data-member': userId }, label),
+    saved(),
+    async change => {
+      const body = { [change.member ? 'addMemberIds' : 'removeMemberIds']: [userId] };
+      list.memberIds = (await call('PATCH', listAddress(list.id), { body, limited: true })).memberIds;
+      tell('outdated');
+      return saved();
+    },
+  );
 }
 
 /** @param {{id: string, name: string, displayName?: string}} user */
@@ -88,12 +87,7 @@ export async function chooseLists(user) {
     lists.length
       ? lists.map(list => memberChoice(list, user.id, h('bdi', {}, list.title)))
       : h('p', {}, t('You have no lists yet.')),
-    h(
-      'form',
-      { method: 'dialog', class: 'buttons' },
-      h('button', { value: 'new' }, t('New list')),
-      h('button', { class: 'primary' }, t('Done')),
-    ),
+    closingButtons(h('button', { value: 'new' }, t('New list')), h('button', { class: 'primary' }, t('Done'))),
   );
   if ((await closed) === 'new' && (await editList(undefined, [user.id]))) {
     await chooseLists(user);

@@ -3,6 +3,7 @@ import { tell } from '../../base/events.js';
 import { t } from '../../i18n/translate.js';
 import { call, path, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { avatar, nameLink } from '../../widgets/person.js';
@@ -14,7 +15,7 @@ import { editList, listAddress, loadLists, memberChoice } from './dialogs.js';
 
 /** @param {string} label @param {UserList} [list] */
 const editButton = (label, list) =>
-  h('button', { 'data-action': 'edit-list', onclick: async () => (await editList(list)) && tell('redraw') }, label);
+  actionButton('edit-list', label, async () => (await editList(list)) && tell('redraw'));
 
 /** @param {UserList} list */
 function listRow({ id, title, memberIds = [] }) {
@@ -48,15 +49,12 @@ export async function listsView() {
 }
 
 /** @param {UserList} list */
-function deleteButton({ id }) {
-  async function onclick() {
-    const effect = h('p', {}, t('You’ll still follow its members.'));
-    if (await ask(t('Delete this list?'), [effect], t('Delete'), () => unlessGone(call('DELETE', listAddress(id))))) {
-      tell('outdated');
-      tell('redraw', '/lists');
-    }
+async function deleteList({ id }) {
+  const effect = h('p', {}, t('You’ll still follow its members.'));
+  if (await ask(t('Delete this list?'), [effect], t('Delete'), () => unlessGone(call('DELETE', listAddress(id))))) {
+    tell('outdated');
+    tell('redraw', '/lists');
   }
-  return h('button', { 'data-action': 'delete-list', onclick }, t('Delete'));
 }
 
 /** @param {UserList} list */
@@ -93,13 +91,14 @@ export async function listView({ id, show, place }) {
   const showsMembers = show === 'members';
   const view = showsMembers ? { feed: membersFeed(list) } : timeline(list, place);
   const heading = h('h1', { tabindex: '-1' }, h('bdi', {}, list.title));
+  const remove = actionButton('delete-list', t('Delete'), () => deleteList(list));
   return {
     ...view,
     title: list.title,
     element: h(
       'div',
       {},
-      h('div', { class: 'title-bar' }, heading, editButton(t('Edit'), list), deleteButton(list)),
+      h('div', { class: 'title-bar' }, heading, editButton(t('Edit'), list), remove),
       h(
         'nav',
         { class: 'views', 'aria-label': t('This list') },

@@ -4,6 +4,7 @@ import { community, learnCommunity } from '../../store/community.js';
 import { managedAlone, titleOf } from '../../store/groups.js';
 import { call, path } from '../../transport/call.js';
 import { me, setSession, token } from '../../transport/session.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask, sure } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { field, wrong } from '../../widgets/form.js';
@@ -14,7 +15,7 @@ import { downloadArchive } from '../entrance/archive.js';
 async function mayLeave() {
   await learnCommunity();
   return (
-    /** @type {{administrators?: string[]}} */ (community).administrators?.join() !== me() ||
+    community.administrators?.join() !== me() ||
     sure(
       t('You’re the only administrator'),
       t(
@@ -38,16 +39,10 @@ async function mayLeaveGroups() {
   );
 }
 
-function archiveOffer() {
-  const status = h('p', { class: 'status', role: 'status' }); // the dialog covers the page's own messages
-  const report = (/** @type {string} */ message) => status.replaceChildren(message);
-  const onclick = () => downloadArchive(report).catch(error => report(error.message));
-  return [
-    h('p', {}, t('To keep a copy, download it first, and wait until the download has finished.')),
-    h('button', { type: 'button', 'data-action': 'export-first', onclick }, t('Download my data')),
-    status,
-  ];
-}
+const archiveOffer = () => [
+  h('p', {}, t('To keep a copy, download it first, and wait until the download has finished.')),
+  h('p', {}, actionButton('export-first', t('Download my data'), downloadArchive, { type: 'button' })),
+];
 
 /** Asks, and then deletes the account and signs out. */
 export async function deleteOwnAccount() {

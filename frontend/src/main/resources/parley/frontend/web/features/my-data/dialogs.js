@@ -4,7 +4,7 @@ import { rich, t } from '../../i18n/translate.js';
 import { meet } from '../../store/people.js';
 import { isOwnHost } from '../../transport/hosts.js';
 import { me } from '../../transport/session.js';
-import { ask, openDialog } from '../../widgets/dialog.js';
+import { ask, closingButtons, openDialog } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { choice } from '../../widgets/form.js';
 import { avatar, nameParts } from '../../widgets/person.js';
@@ -66,11 +66,7 @@ function showResult(count, skipped) {
     title,
     h('h2', {}, title),
     rows.length > 0 && [h('p', {}, rest), h('ul', { class: 'devices import-rows', tabindex: '0' }, rows)],
-    h(
-      'form',
-      { method: 'dialog', class: 'buttons' },
-      h('button', { class: 'primary', 'data-action': 'import-done' }, t('Done')),
-    ),
+    closingButtons(h('button', { class: 'primary', 'data-action': 'import-done' }, t('Done'))),
   ).closed;
 }
 
@@ -97,7 +93,6 @@ export async function reviewAndImport(rows, kind) {
   const fields = [...preview(matches, skipped.length), progress];
   if ((await ask(QUESTIONS[kind], fields, t('verb|Import'), run, 'primary')) && me() === reader) {
     await showResult(rows.length - skipped.length, skipped);
-    tell('outdated');
     tell('redraw');
   }
 }

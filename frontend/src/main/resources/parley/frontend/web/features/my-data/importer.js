@@ -1,13 +1,14 @@
 /** Matches rows with accounts, and imports them through the ordinary calls. Importing a row twice changes nothing. */
 import { t } from '../../i18n/translate.js';
-import { call, path, Refused } from '../../transport/call.js';
+import { changePerson, knownOf, setBlocked, setFollowing, setMuted } from '../../store/people.js';
+import { call, path, query, Refused } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
-import { listAddress, loadLists } from '../lists/dialogs.js';
+import { createList, listAddress, loadLists } from '../lists/dialogs.js';
 
 /**
  * @typedef {import('../../base/csv.js').Kind} Kind
  * @typedef {import('../../base/csv.js').Row} Row
- * @typedef {{id: string, name: string, locked?: boolean}} User
+ * @typedef {{id: string, name: string}} User
  * @typedef {Row & {user: User}} Match
  * @typedef {Row & {reason: string}} Skipped
  */
@@ -15,7 +16,6 @@ import { listAddress, loadLists } from '../lists/dialogs.js';
 /** Keeps the URL below the 8 KB that proxies accept. */
 const NAMES_PER_CALL = 100;
 const NAME_LENGTH_MAX = Number(document.documentElement.dataset.nameBytesMax ?? 64);
-const RELATIONS = { follows: 'followees', lists: 'followees', mutes: 'muted', blocks: 'blocked' };
 
 /** Returns the users by their names in lower case. @param {Row[]} rows */
 async function findUsers(rows) {
@@ -23,8 +23,8 @@ async function findUsers(rows) {
   /** @type {Map<string, User>} */
   const found = new Map();
   while (names.length) {
-    const batch = new URLSearchParams(names.splice(0, NAMES_PER_CALL).map(name => ['names', name]));
-    for (const user of (await call('GET', `/v1/users:batchGet?${batch}`)).users ?? []) {
+    const batch = query({ names: names.splice(0, NAMES_PER_CALL) });
+    for (const user of (await call('GET', `/v1/users:batchGet${batch}`)).users ?? []) {
       found.set(user.name.toLowerCase(), user);
     }
   }
@@ -57,32 +57,29 @@ export async function matchRows(rows, kind) {
 
 /** The result says whether a row waits for approval. @param {Kind} kind @returns {Promise<(match: Match) => Promise<boolean>>} */
 async function rowImporter(kind) {
-  const own = path`/v1/users/${me()}`;
   const lists = new Map((kind === 'lists' ? await loadLists() : []).map(({ title, id }) => [title.normalize(), id]));
   return async ({ user, list, notify, hideBoosts, keepNotifications }) => {
     if (list && !lists.has(list)) {
-      const requestId = crypto.getRandomValues(new Uint32Array(4)).join('-');
-      lists.set(list, (await call('POST', `${own}/lists`, { body: { title: list, requestId } })).id);
+      lists.set(list, (await createList({ title: list })).id);
     }
-    if (user.name !== me()) {
-      const needsRequest = user.locked && RELATIONS[kind] === 'followees';
-      const query = needsRequest ? '?allowRequest=true' : keepNotifications ? '?keepNotifications=true' : '';
-      const { requested } = await call('PUT', own + path`/${RELATIONS[kind]}/${user.name}` + query);
-      if (hideBoosts) {
-        await call('PATCH', own + path`/relationships/${user.name}`, { body: { hideBoosts } });
-      }
-      if (requested) {
-        return true;
-      }
+    if (kind === 'mutes') {
+      await setMuted(user.name, true, keepNotifications);
+    } else if (kind === 'blocks') {
+      await setBlocked(user.name, true);
+    } else if (user.name !== me()) {
+      await setFollowing(user.name, true);
+    }
+    const waits = ['follows', 'lists'].includes(kind) && Boolean(knownOf(user.name).requestedByViewer);
+    const body = { hideBoosts: hideBoosts || undefined, notify: (!waits && notify) || undefined };
+    if (body.hideBoosts || body.notify) {
+      const relationship = await call('PATCH', path`/v1/users/${me()}/relationships/${user.name}`, { body });
+      changePerson(user.name, { relationship });
     }
     const id = lists.get(list);
-    if (id) {
+    if (id && !waits) {
       await call('PATCH', listAddress(id), { body: { addMemberIds: [user.id] } });
     }
-    if (notify) {
-      await call('PATCH', own + path`/relationships/${user.name}`, { body: { notify } });
-    }
-    return false;
+    return waits;
   };
 }
 

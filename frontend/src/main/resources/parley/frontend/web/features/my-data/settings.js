@@ -2,7 +2,8 @@
 import { guessKind, readCsv, rowsOf } from '../../base/csv.js';
 import { t } from '../../i18n/translate.js';
 import { token } from '../../transport/session.js';
-import { h, say } from '../../widgets/dom.js';
+import { act } from '../../widgets/action.js';
+import { h } from '../../widgets/dom.js';
 import { field, form, wrong } from '../../widgets/form.js';
 import { downloadArchive } from '../entrance/archive.js';
 import { reviewAndImport } from './dialogs.js';
@@ -28,26 +29,18 @@ function archiveForm() {
   const contents = t(
     'Download one ZIP file with your profile, posts, messages, pictures, documents, follows and lists. It includes private conversations, so keep it safe.',
   );
-  return withAction(
-    'export',
-    form([h('p', { class: 'muted' }, contents)], t('Download my data'), () => downloadArchive(say)),
-  );
+  return withAction('export', form([h('p', { class: 'muted' }, contents)], t('Download my data'), downloadArchive));
 }
 
 function importForm() {
   const options = Object.entries(KINDS).map(([value, label]) => h('option', { value }, label));
   const kind = h('select', { name: 'importKind' }, options);
-  const input = h('input', { type: 'file', name: 'importFile', onchange });
-  async function onchange() {
+  const input = h('input', { type: 'file', name: 'importFile', onchange: () => act(input, guess) });
+  async function guess() {
     const [file] = input.files;
     kind.value = '';
     if (file) {
-      await readCsv(file).then(
-        records => {
-          kind.value = guessKind(file.name, records) ?? '';
-        },
-        error => say(error.message),
-      );
+      kind.value = guessKind(file.name, await readCsv(file)) ?? '';
     }
   }
   async function review() {

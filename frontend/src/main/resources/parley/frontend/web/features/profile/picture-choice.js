@@ -3,8 +3,10 @@ import { initialsOf, toneOf } from '../../base/letters.js';
 import { readPicture, uploadPicture } from '../../drafts/picture-upload.js';
 import { t } from '../../i18n/translate.js';
 import { onDemand } from '../../transport/modules.js';
+import { actionButton, problemText } from '../../widgets/action.js';
 import { h, icon } from '../../widgets/dom.js';
 import { image } from '../../widgets/pictures.js';
+import { guard } from '../../widgets/unsaved.js';
 import { headerPicture } from './details.js';
 
 const importCrop = onDemand(() => import('./crop.js'));
@@ -41,17 +43,8 @@ export function pictureChoice(part, changed) {
     chooseLabel,
   );
   const removeLabel = isAvatar ? t('Remove picture') : t('Remove header picture');
-  const remove = h(
-    'button',
-    {
-      type: 'button',
-      'data-action': `remove-${part}`,
-      'aria-label': removeLabel,
-      title: removeLabel,
-      onclick: onRemove,
-    },
-    icon('remove'),
-  );
+  const labels = { type: 'button', 'aria-label': removeLabel, title: removeLabel };
+  const remove = actionButton(`remove-${part}`, icon('remove'), onRemove, labels);
   /** @type {Promise<void> | undefined} */
   let running;
   let shown = '';
@@ -74,7 +67,7 @@ export function pictureChoice(part, changed) {
     problem.replaceChildren();
     running = upload(files.files[0]);
     files.value = '';
-    await running.catch(error => problem.replaceChildren(error.message));
+    await running.catch(error => problem.replaceChildren(problemText(error)));
     running = undefined;
     choose.textContent = chooseLabel;
   }
@@ -97,5 +90,6 @@ export function pictureChoice(part, changed) {
   }
 
   const element = h('div', {}, h('div', { class: `own-${part}` }, preview, choose, remove, files), problem);
+  guard(element, () => running);
   return { element, show, uploaded: () => running };
 }

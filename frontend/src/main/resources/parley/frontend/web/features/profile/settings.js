@@ -1,7 +1,6 @@
 /** Lets the reader edit the profile. One button saves its pictures, texts and fields. */
-import { tell } from '../../base/events.js';
 import { t } from '../../i18n/translate.js';
-import { meet } from '../../store/people.js';
+import { learnOwnProfile, meet } from '../../store/people.js';
 import { call, path } from '../../transport/call.js';
 import { h, say } from '../../widgets/dom.js';
 import { field, form, wrong } from '../../widgets/form.js';
@@ -70,9 +69,9 @@ function update(mine, values, pictures) {
     fields: Object.keys(fieldTexts).some(name => name.startsWith('field-')) ? { items: fieldsIn(values) } : undefined,
     ...Object.fromEntries(Object.entries(pictures).map(([part, upload]) => [part, upload?.id ?? '0'])),
   };
-  const address = path`/v1/users/${mine.name}`;
+  // The cluster clears a text that is absent, unless it is told to keep it.
   const texts = { displayName, about, keepDisplayName: displayName === undefined, keepAbout: about === undefined };
-  return call('PATCH', address, { body: { ...texts, ...others } });
+  return call('PATCH', path`/v1/users/${mine.name}`, { body: { ...texts, ...others } });
 }
 
 /** Creates the editor, with the changes that the reader has left unsaved. @param {User} mine */
@@ -131,11 +130,12 @@ export function profileSettings(mine) {
   async function save(values) {
     await Promise.all(choices.map(choice => choice.uploaded()));
     const sent = { ...draft.pictures };
-    mine = await update(mine, values, sent);
+    if (!isEmpty({ texts: changesFrom(textsOf(mine), values), pictures: sent })) {
+      mine = await update(mine, values, sent);
+      learnOwnProfile(mine);
+    }
     draft = { texts: changesFrom(values, draft.texts), pictures: changesFrom(sent, draft.pictures) };
-    meet([mine]);
     fill();
-    tell('outdated');
     say(t('Profile saved'));
   }
 

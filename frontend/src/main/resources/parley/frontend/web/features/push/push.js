@@ -9,14 +9,15 @@
  * 3. Carol signs in, and nothing rings. When Bob signs in again, the page subscribes anew.
  */
 import { hear, tell } from '../../base/events.js';
-import { observe } from '../../base/follow.js';
+import { changed, follow, observe } from '../../base/follow.js';
 import { onElsewhere, recall, remember } from '../../base/storage.js';
 import { language, t } from '../../i18n/translate.js';
 import { answerCount, community } from '../../store/community.js';
 import { call, path, unlessGone } from '../../transport/call.js';
 import { registerWorker } from '../../transport/saved-page.js';
 import { me, token } from '../../transport/session.js';
-import { h } from '../../widgets/dom.js';
+import { act, problemText } from '../../widgets/action.js';
+import { h, showing } from '../../widgets/dom.js';
 import { choice } from '../../widgets/form.js';
 import { kindChoices, wantedAlerts } from './kinds.js';
 
@@ -25,7 +26,7 @@ const BLOCKED = t('Your browser blocks notifications from this page. Allow them 
 
 const isPossible = Boolean(navigator.serviceWorker && navigator.locks && window.PushManager && window.Notification);
 
-const pushKey = () => /** @type {{pushKey?: string}} */ (community).pushKey;
+const pushKey = () => community.pushKey;
 const address = () => path`/v1/users/${me()}/push`;
 const wishName = () => `push.${me()}`;
 const isWanted = () => Boolean(isPossible && token() && recall(wishName()) && Notification.permission === 'granted');
@@ -78,7 +79,10 @@ async function subscribe({ pushManager }, key) {
 async function reportLanguage(always) {
   const key = `pushLanguage.${me()}`;
   if (always || language !== (recall(key) ?? 'en')) {
-    await call('PATCH', path`/v1/users/${me()}/preferences`, { body: { deviceLocale: language } });
+    await call('PATCH', path`/v1/users/${me()}/preferences`, {
+      body: { deviceLocale: language },
+      inBackground: !always,
+    });
     remember(key, language);
   }
 }
@@ -94,7 +98,7 @@ async function renew(ring) {
   const alerts = wantedAlerts();
   if (stored && stored.endpoint === present?.endpoint) {
     if (alerts.join() !== stored.alerts?.join()) {
-      await call('PUT', address(), { body: { alerts } });
+      await call('PUT', address(), { body: { alerts }, inBackground: true });
     }
     return;
   }
@@ -106,7 +110,7 @@ async function renew(ring) {
     if (used === token()) {
       const { p256dh, auth } = keys;
       const body = { endpoint, p256dh, auth, standard: true, alerts, origin: location.origin, ring };
-      key = (await call('PUT', address(), { body })).serverKey;
+      key = (await call('PUT', address(), { body, inBackground: !ring })).serverKey;
     }
   }
 }
@@ -132,10 +136,7 @@ function align({ ring = false } = {}) {
 /** Aligns once for each token and key. After a failure, the next answer about the community leads here again. */
 function keepAligned() {
   if (alignedFor !== (token() ?? null) || alignedKey !== pushKey()) {
-    align().then(
-      () => drawSwitch(),
-      error => drawSwitch(error.message),
-    );
+    align().then(() => report(), report);
   }
 }
 
@@ -163,11 +164,33 @@ async function turnOff() {
 
 // ------------------------------------------------------------ the switch
 
-/** @param {string} [problem] */
-function drawSwitch(problem) {
-  /** @type {(Element & {draw: (problem?: string) => void}) | null} */
-  const section = document.querySelector('[data-push]');
-  section?.draw(problem);
+let problem = '';
+/** @type {boolean | undefined} where the reader has set the switch, until that has worked or failed */
+let turning;
+
+/** Updates the switch, which shows an error until the next report. @param {unknown} [error] */
+function report(error) {
+  problem = error ? problemText(error) : '';
+  changed();
+}
+
+/** @param {boolean} on */
+async function turn(on) {
+  turning = on;
+  report();
+  await (on ? turnOn() : turnOff()).then(() => report(), report);
+  turning = undefined;
+  changed();
+}
+
+/** Returns the words below the switch, and whether they are about a problem. */
+function statusNow() {
+  if (turning !== undefined) {
+    return { words: turning ? t('Turning on…') : t('Turning off…') };
+  } else if (problem || (!obstacle() && Notification.permission === 'denied')) {
+    return { words: problem || BLOCKED, isProblem: true };
+  }
+  return { words: isWanted() && !obstacle() && alignedFor === token() ? t('On until you sign out here.') : '' };
 }
 
 /** Brings the subscription up to date. After a failure, {@link keepAligned} tries again. */
@@ -180,7 +203,8 @@ function realign() {
 export function pushSettings({ withKinds = false } = {}) {
   const legend = h('legend', {}, t('Announcements, and also:'));
   const kinds = h('fieldset', { class: 'stacked' }, legend, withKinds && kindChoices(realign));
-  const about = h('small', { id: 'push-about' });
+  const purpose = () => obstacle() ?? t('For announcements, messages and more, also while this page is closed.');
+  const about = showing(h('small', { id: 'push-about' }), purpose, String);
   const status = h('p', { id: 'push-status', role: 'status' });
   const label = choice(
     {
@@ -188,8 +212,8 @@ export function pushSettings({ withKinds = false } = {}) {
       role: 'switch',
       name: 'push',
       'aria-describedby': `${about.id} ${status.id}`,
-      onclick: (/** @type {Event} */ event) => section.ariaBusy && event.preventDefault(), // a disabled switch would lose the focus
-      onchange: change,
+      onclick: (/** @type {Event} */ event) => turning !== undefined && event.preventDefault(), // a disabled switch would lose the focus
+      onchange: () => act(section, () => turn(input.checked)),
     },
     t('Notify me on this device'),
   );
@@ -204,35 +228,16 @@ export function pushSettings({ withKinds = false } = {}) {
     withKinds && kinds,
   );
 
-  /** @param {string} words @param {unknown} [isProblem] */
-  function tellReader(words, isProblem) {
-    status.classList.toggle('problem', Boolean(isProblem));
-    if (status.textContent !== words) {
-      status.textContent = words;
-    }
-  }
-
-  async function change() {
-    const on = input.checked;
-    section.ariaBusy = 'true';
-    tellReader(on ? t('Turning on…') : t('Turning off…'));
-    const problem = await (on ? turnOn() : turnOff()).catch(error => error.message);
-    section.ariaBusy = null;
-    section.draw(problem);
-  }
-
-  section.draw = (/** @type {string | undefined} */ problem) => {
-    if (!section.ariaBusy) {
-      const isBlocked = !obstacle() && Notification.permission === 'denied';
-      input.checked = isWanted();
-      kinds.hidden = !input.checked;
-      input.disabled = Boolean(obstacle()) && !input.checked;
-      about.textContent = obstacle() ?? t('For announcements, messages and more, also while this page is closed.');
-      const isOn = input.checked && !obstacle() && alignedFor === token();
-      tellReader(problem ?? (isBlocked ? BLOCKED : isOn ? t('On until you sign out here.') : ''), problem || isBlocked);
-    }
-  };
-  section.draw();
+  follow(status, statusNow, ({ words, isProblem = false }) => {
+    status.classList.toggle('problem', isProblem);
+    status.textContent = words;
+  });
+  follow(
+    input,
+    () => ({ checked: turning ?? isWanted(), disabled: Boolean(obstacle()) && !isWanted() }),
+    look => Object.assign(input, look),
+  );
+  follow(kinds, isWanted, isOn => kinds.toggleAttribute('hidden', !isOn));
   if (isPossible) {
     keepAligned(); // after a failure, the reader sees why
   }
@@ -241,11 +246,11 @@ export function pushSettings({ withKinds = false } = {}) {
 
 // ------------------------------------------------------------ start
 
-observe(answerCount, () => drawSwitch()); // also when the reader returns from the browser's settings
+observe(answerCount, () => report()); // also when the reader returns from the browser's settings
 if (isPossible) {
   hear({ session: () => keepAligned() });
   observe(answerCount, () => keepAligned());
-  onElsewhere('push.', () => drawSwitch());
+  onElsewhere('push.', () => report());
   navigator.serviceWorker.addEventListener('message', ({ data }) => {
     if (data.type === 'unsubscribed') {
       realign();

@@ -6,22 +6,11 @@ import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
-import { choice, field, form, wrong } from '../../widgets/form.js';
+import { choice, field, form, passwordField, wrong } from '../../widgets/form.js';
 import { savingAtOnce } from '../../widgets/saving.js';
 import { explained } from '../entrance/credentials.js';
 
-/**
- * @typedef {object} Email
- * @property {string} [address]
- * @property {string} [pendingAddress]
- * @property {string} [suggestedAddress]
- * @property {boolean} [codeEnded]
- * @property {boolean} [paused]
- * @property {boolean} [announcements]
- * @property {boolean} [messages]
- * @property {boolean} [mentions]
- */
-
+/** @typedef {Record<string, any>} Email of parley.proto */
 /** @typedef {(email: Email) => void} Changed */
 
 const SWITCHES = /** @type {const} */ ([
@@ -40,11 +29,7 @@ async function askForAddress(email, needsPassword, changed) {
   const value = email.pendingAddress ?? (email.paused ? email.address : email.suggestedAddress);
   const fields = [
     field(t('Email address'), h('input', { name: 'address', type: 'email', autocomplete: 'email', dir: 'ltr', value })),
-    needsPassword &&
-      field(
-        t('Current password'),
-        h('input', { name: 'password', type: 'password', autocomplete: 'current-password' }),
-      ),
+    needsPassword && passwordField(t('Current password'), 'password'),
   ];
   let result = email;
   /** @param {Record<string, string>} body */
@@ -101,8 +86,6 @@ function switches(email) {
 function content(email, needsPassword, changed) {
   const { address, pendingAddress, codeEnded, paused } = email;
   const isChanging = pendingAddress || codeEnded;
-  const change = { 'data-action': 'change-email', onclick: () => askForAddress(email, needsPassword, changed) };
-  const remove = { 'data-action': 'remove-email', onclick: () => askToRemove(changed) };
   const cancel = async () => changed(await call('DELETE', `${resource()}/verification`));
   const changeLabel = isChanging ? t('Send a new code') : address ? t('Change address') : t('Add address');
   return [
@@ -128,9 +111,10 @@ function content(email, needsPassword, changed) {
     h(
       'div',
       { class: 'buttons start' },
-      community.sendsEmail && h('button', change, changeLabel),
+      community.sendsEmail &&
+        actionButton('change-email', changeLabel, () => askForAddress(email, needsPassword, changed)),
       isChanging && actionButton('cancel-email', t('Cancel the change'), cancel),
-      address && h('button', remove, t('Remove')),
+      address && actionButton('remove-email', t('Remove'), () => askToRemove(changed)),
     ),
     address && community.sendsEmail && switches(email),
   ].filter(Boolean);

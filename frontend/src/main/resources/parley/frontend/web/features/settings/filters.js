@@ -2,11 +2,13 @@
 import { tell } from '../../base/events.js';
 import { exactly } from '../../base/text.js';
 import { t } from '../../i18n/translate.js';
-import { call, path, unlessGone } from '../../transport/call.js';
+import { call, newRequestId, path, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { changesOf, choice, field, wrong } from '../../widgets/form.js';
+import { showingLoaded } from '../../widgets/loaded.js';
 
 /** @typedef {import('../../store/filters.js').Filter} Filter */
 
@@ -74,11 +76,16 @@ function fields(filter) {
   ];
 }
 
-/** Opens the form for a filter, or for a new one. Resolves with whether it was saved. @param {Filter} [filter] */
+function saved() {
+  tell('outdated');
+  say(t('Your filters were saved.'));
+}
+
+/** Opens the form for a filter, or for a new one. @param {Filter} [filter] */
 function edit(filter) {
-  const requestId = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  const requestId = newRequestId();
   /** @param {Record<string, string>} values */
-  function save(values) {
+  async function save(values) {
     const words = values.keywords.split('\n').flatMap(line => line.trim() || []);
     const settings = {
       title: values.title.trim(),
@@ -99,9 +106,12 @@ function edit(filter) {
     } else if (!settings.contexts.length) {
       throw wrong('HOME', t('Choose at least one place where the filter applies.'));
     }
-    return filter
-      ? call('PATCH', `${address()}/${filter.id}`, { body: { change }, limited: true })
-      : call('POST', address(), { body: { change, requestId }, limited: true });
+    if (!filter) {
+      await call('POST', address(), { body: { change, requestId }, limited: true });
+    } else if (Object.values(change).some(value => value?.length)) {
+      await call('PATCH', `${address()}/${filter.id}`, { body: { change }, limited: true });
+    }
+    saved();
   }
   return ask(filter ? t('Edit filter') : t('New filter'), fields(filter), t('Save'), save, 'primary');
 }
@@ -109,7 +119,7 @@ function edit(filter) {
 /** @param {Filter} filter */
 const remove = ({ id, title }) =>
   ask(t('Delete the filter “{title}”?', { title }), [], t('Delete'), () =>
-    unlessGone(call('DELETE', `${address()}/${id}`)),
+    unlessGone(call('DELETE', `${address()}/${id}`)).then(saved),
   );
 
 /** @param {string} time */
@@ -118,53 +128,32 @@ const expiry = time =>
     ? t('This filter expires on {time}.', { time: exactly(time) })
     : t('This filter has expired.');
 
+/** @param {Filter} filter */
+function row(filter) {
+  const { title, keywords = [], expireTime } = filter;
+  const link = (/** @type {string} */ label) => ({ class: 'link', 'aria-label': label });
+  return h(
+    'li',
+    {},
+    h(
+      'span',
+      {},
+      h('bdi', {}, title),
+      h('small', { dir: 'auto' }, keywords.map(({ text }) => text).join(', ')),
+      expireTime && h('small', {}, expiry(expireTime)),
+    ),
+    actionButton('edit-filter', t('Edit'), () => edit(filter), link(t('Edit the filter “{title}”', { title }))),
+    actionButton('remove-filter', t('Delete'), () => remove(filter), link(t('Delete the filter “{title}”', { title }))),
+  );
+}
+
 /** Loads the section of the settings. */
 export async function filterSettings() {
-  const list = h('ul', { class: 'devices filters' });
-  /** @param {() => Promise<boolean>} change */
-  const redrawing = change => async () => {
-    if (await change()) {
-      tell('outdated');
-      say(t('Your filters were saved.'));
-      await draw();
-      add.focus();
-    }
-  };
-  const add = h('button', { 'data-action': 'add-filter', onclick: redrawing(edit) }, t('Add filter'));
-
-  /** @param {Filter} filter */
-  function row(filter) {
-    const { title, keywords = [], expireTime } = filter;
-    /** @param {string} action @param {string} text @param {string} label @param {typeof remove} change */
-    const button = (action, text, label, change) =>
-      h(
-        'button',
-        { class: 'link', 'data-action': action, 'aria-label': label, onclick: redrawing(() => change(filter)) },
-        text,
-      );
-    return h(
-      'li',
-      {},
-      h(
-        'span',
-        {},
-        h('bdi', {}, title),
-        h('small', { dir: 'auto' }, keywords.map(({ text }) => text).join(', ')),
-        expireTime && h('small', {}, expiry(expireTime)),
-      ),
-      button('edit-filter', t('Edit'), t('Edit the filter “{title}”', { title }), edit),
-      button('remove-filter', t('Delete'), t('Delete the filter “{title}”', { title }), remove),
-    );
-  }
-
-  const draw = () =>
-    call('GET', address()).then(
-      ({ filters = [] }) => list.replaceChildren(...filters.map(row)),
-      error => list.replaceChildren(h('li', {}, error.message)),
-    );
-  await draw();
+  const load = () => call('GET', address());
+  const list = await showingLoaded(h('ul', { class: 'devices filters' }), load, ({ filters = [] }) => filters.map(row));
   const purpose = t(
     'Filters hide posts that contain certain words, here and in your apps. Only you can see your filters.',
   );
+  const add = actionButton('add-filter', t('Add filter'), () => edit());
   return h('section', {}, h('p', { class: 'muted' }, purpose), list, add);
 }

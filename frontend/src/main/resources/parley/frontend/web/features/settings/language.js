@@ -30,7 +30,7 @@ async function save() {
   const key = unsaved();
   const locale = recall(key);
   if (locale !== null) {
-    await call('PATCH', path`/v1/users/${me()}/preferences`, { body: { locale } });
+    await call('PATCH', path`/v1/users/${me()}/preferences`, { body: { locale }, inBackground: true });
     // The reader may have chosen again meanwhile. The next page then saves that choice.
     if (recall(key) === locale) {
       remember(key, null);

@@ -2,15 +2,14 @@
 import { dayOf } from '../../base/text.js';
 import { t } from '../../i18n/translate.js';
 import { groupNamed, groupsKnown, mayPost, myGroups, titleOf } from '../../store/groups.js';
-import { call, path, Refused, unlessGone } from '../../transport/call.js';
+import { call, path, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
-import { ask, openDialog, sure } from '../../widgets/dialog.js';
+import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { choice, field, wrong } from '../../widgets/form.js';
-import { confirmIdentity } from '../entrance/confirm-identity.js';
-import { signOnAgain } from '../entrance/sign-on.js';
-import { copyButton } from '../factors/changes.js';
+import { copyButton, showSecret } from '../../widgets/secret.js';
+import { callFresh } from '../factors/changes.js';
 
 /**
  * @typedef {{id: string, device?: string, createTime: string, scopes?: string[], group?: string}} ScriptToken
@@ -52,39 +51,18 @@ const secretsOf = (access, token) => [
 ];
 
 /** @param {string} title @param {...(Element | false)} content */
-export function showOnce(title, ...content) {
-  const { dialog, closed } = openDialog(
+export const showOnce = (title, ...content) =>
+  showSecret(
     title,
-    h('h2', {}, title),
-    h('p', {}, t('Parley can’t show it again. Keep it as secret as a password.')),
-    ...content,
-    h(
-      'form',
-      { method: 'dialog', class: 'buttons' },
-      h('button', { class: 'primary', 'data-action': 'token-saved' }, t('Done')),
-    ),
+    [h('p', {}, t('Parley can’t show it again. Keep it as secret as a password.')), ...content],
+    h('button', { class: 'primary', value: 'saved', 'data-action': 'token-saved' }, t('Done')),
   );
-  dialog.addEventListener('cancel', (/** @type {Event} */ event) => event.preventDefault());
-  return closed;
-}
 
-/** @param {object} body @returns {Promise<{token: string}>} */
-export async function requestToken(body) {
-  // After a lost answer, a retry would leave two tokens that look alike.
-  const send = () => call('POST', path`/v1/users/${me()}/script-tokens`, { body, limited: true, patience: -1 });
-  try {
-    return await send();
-  } catch (error) {
-    if (error instanceof Refused && error.reason === 'FRESH_SIGN_IN_REQUIRED') {
-      if ((await call('GET', path`/v1/users/${me()}`)).singleSignOn) {
-        await signOnAgain();
-      } else if (await confirmIdentity()) {
-        return send();
-      }
-    }
-    throw error;
-  }
-}
+/** Tries only once. After a lost answer, a retry would leave two tokens that look alike. @param {object} body */
+export const requestToken = body => callFresh('POST', '/script-tokens', body, { patience: -1 });
+
+/** @param {string} id */
+export const revokeToken = id => unlessGone(call('DELETE', path`/v1/users/${me()}/tokens/${id}`));
 
 function creationFields() {
   const groups = myGroups().filter(mayPost);
@@ -138,19 +116,15 @@ function rightsOf(token) {
   return group ? t('Only posts to {group}.', { group: titleOf(groupNamed(group)) }) : t('Its group was deleted.');
 }
 
-/** @param {ScriptToken} token @param {() => Promise<void>} redraw */
+/** @param {ScriptToken} token @param {() => unknown} [redraw] */
 export function tokenRow(token, redraw) {
   const name = token.device ?? '';
   const label = t('Delete the token {name}', { name });
-  async function remove() {
-    const effect = isCalendar(token)
-      ? t('Calendars that use it will lose your events.')
-      : t('Scripts that use it will stop working.');
-    if (await sure(label, effect, t('Delete'))) {
-      await unlessGone(call('DELETE', path`/v1/users/${me()}/tokens/${token.id}`));
-      await redraw();
-    }
-  }
+  const effect = isCalendar(token)
+    ? t('Calendars that use it will lose your events.')
+    : t('Scripts that use it will stop working.');
+  const remove = async () =>
+    (await ask(label, [h('p', {}, effect)], t('Delete'), () => revokeToken(token.id))) && redraw?.();
   const created = t('Created {date}', { date: dayOf(token.createTime) });
   return h(
     'li',
@@ -160,26 +134,17 @@ export function tokenRow(token, redraw) {
   );
 }
 
-/**
- * @param {ScriptToken[]} tokens
- * @param {() => Promise<void>} onchange replaces this section
- */
-export function scriptSettings(tokens, onchange) {
-  async function redraw() {
-    await onchange();
-    document.getElementById('script-tokens')?.focus({ preventScroll: true });
-  }
-  const rows = tokens.map(token => tokenRow(token, redraw));
-  return h(
+/** @param {Element} list of the tokens */
+export const scriptSettings = list =>
+  h(
     'section',
     {},
-    h('h2', { id: 'script-tokens', tabindex: '-1' }, t('Tokens for scripts')),
+    h('h2', {}, t('Tokens for scripts')),
     h(
       'p',
       {},
       t('A token lets a program read or post as you. A new password, or signing out on all devices, ends all tokens.'),
     ),
-    h('ul', { class: 'devices script-tokens' }, rows),
-    actionButton('create-token', t('Create token'), () => create().then(redraw)),
+    list,
+    actionButton('create-token', t('Create token'), create),
   );
-}

@@ -3,21 +3,22 @@ import { tell } from '../../base/events.js';
 import { dayOf } from '../../base/text.js';
 import { rich, t } from '../../i18n/translate.js';
 import { community } from '../../store/community.js';
-import { call, path, unlessGone } from '../../transport/call.js';
+import { call, path } from '../../transport/call.js';
 import { expireSession, me, renewing, token } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { h, say } from '../../widgets/dom.js';
-import { field, form } from '../../widgets/form.js';
+import { field, form, passwordField } from '../../widgets/form.js';
+import { showingLoaded } from '../../widgets/loaded.js';
 import { deviceName, explained, signIn } from '../entrance/credentials.js';
 import { signOnSettings } from '../entrance/sign-on.js';
 import { signOut } from '../entrance/sign-out.js';
 import { checkNewPassword } from '../entrance/strength.js';
 import { factorSettings, providerFactors } from '../factors/settings.js';
 import { emailSettings } from './email.js';
-import { scriptSettings } from './script-tokens.js';
+import { revokeToken, scriptSettings, tokenRow } from './script-tokens.js';
 
 /** @typedef {import('../../store/people.js').Person} User */
-/** @typedef {{id: string, device?: string, current?: boolean, createTime: string, scoped?: boolean, scopes?: string[]}} Token */
+/** @typedef {{id: string, device?: string, current?: boolean, createTime: string, script?: boolean, scoped?: boolean, scopes?: string[]}} Token */
 
 /**
  * Replaces the token that a new password has ended. If the reader does not give the second factor, the session ends.
@@ -47,10 +48,7 @@ function passwordForm({ name, displayName }) {
   }
   const fields = [
     h('input', { type: 'text', autocomplete: 'username', value: name, hidden: true }),
-    field(
-      t('Current password'),
-      h('input', { name: 'oldPassword', type: 'password', autocomplete: 'current-password' }),
-    ),
+    passwordField(t('Current password'), 'oldPassword'),
     field(
       t('New password'),
       h('input', { name: 'newPassword', type: 'password', autocomplete: 'new-password' }),
@@ -92,13 +90,8 @@ function limitedRights(scopes) {
 /** @param {Token} token */
 function deviceRow({ id, device: stored = '', current, createTime, scoped, scopes = [] }) {
   const device = deviceName(stored);
-  async function revoke() {
-    await unlessGone(call('DELETE', path`/v1/users/${me()}/tokens/${id}`));
-    row.closest('section').querySelector('h2').focus({ preventScroll: true });
-    row.remove();
-  }
   const label = device ? t('Sign out on {device}', { device }) : t('Sign out on unknown device');
-  const row = h(
+  return h(
     'li',
     { 'data-token': id },
     h(
@@ -110,39 +103,35 @@ function deviceRow({ id, device: stored = '', current, createTime, scoped, scope
       h('small', { 'data-rights': '' }, scoped ? limitedRights(scopes) : t('Whole account')),
       h('small', {}, t('Signed in {date}', { date: dayOf(createTime) })),
     ),
-    !current && actionButton('revoke', t('Sign out'), revoke, { 'aria-label': label }),
+    !current && actionButton('revoke', t('Sign out'), () => revokeToken(id), { 'aria-label': label }),
   );
-  return row;
 }
 
-/** @param {() => Promise<void>} redraw */
-async function deviceSettings(redraw) {
-  /** @type {{tokens?: (Token & {script?: boolean})[]}} */
-  const { tokens = [] } = await call('GET', path`/v1/users/${me()}/tokens`);
-  const scripts = tokens.filter(it => it.script);
-  const devices = h(
-    'section',
-    {},
-    h('h2', { tabindex: '-1' }, t('Devices')),
-    h('ul', { class: 'devices' }, tokens.filter(it => !it.script).map(deviceRow)),
-    actionButton('sign-out-everywhere', t('Sign out on all devices'), () => signOut(true)),
-  );
-  return h('div', {}, devices, scriptSettings(scripts, redraw));
+/** @param {Element} page a new factor or a new sign-in anywhere on it changes the tokens */
+async function tokenSections(page) {
+  /** @returns {Promise<Token[]>} */
+  const load = async () => (await call('GET', path`/v1/users/${me()}/tokens`)).tokens ?? [];
+  /** @param {string} look @param {(token: Token) => unknown} row */
+  const list = (look, row) => showingLoaded(h('ul', { class: look }), load, tokens => tokens.map(row), page);
+  const [devices, scripts] = await Promise.all([
+    list('devices', it => !it.script && deviceRow(it)),
+    list('devices script-tokens', it => it.script === true && tokenRow(it)),
+  ]);
+  const everywhere = actionButton('sign-out-everywhere', t('Sign out on all devices'), () => signOut(true));
+  return [h('section', {}, h('h2', {}, t('Devices')), devices, everywhere), scriptSettings(scripts)];
 }
 
-/** Returns the sections of the page, or promises of them. @param {Promise<User>} reader */
-export function securitySettings(reader) {
-  let devices = token() && deviceSettings(redrawDevices);
-  async function redrawDevices() {
-    const [before, after] = await Promise.all([devices, deviceSettings(redrawDevices)]);
-    before.replaceWith(after);
-    devices = after;
+/** Loads the content of the page. @param {User} mine */
+export async function securitySettings(mine) {
+  const page = h('div', {}, mine.singleSignOn ? signOnSettings() : passwordSettings(mine));
+  if (token()) {
+    const sections = await Promise.all([
+      mine.singleSignOn ? providerFactors() : factorSettings(),
+      // A server that has stopped sending email may still hold an address to remove.
+      community.sendsEmail ? [] : emailSettings(mine),
+      tokenSections(page),
+    ]);
+    page.append(...sections.flat());
   }
-  return [
-    reader.then(mine => (mine.singleSignOn ? signOnSettings() : passwordSettings(mine))),
-    token() && reader.then(mine => (mine.singleSignOn ? providerFactors() : factorSettings(redrawDevices))),
-    // A server that has stopped sending email may still hold an address to remove.
-    token() && !community.sendsEmail && reader.then(emailSettings),
-    devices,
-  ];
+  return page;
 }

@@ -85,7 +85,7 @@ const PAGES = {
       peopleList(t('Blocked people'), 'blocked', t('You haven’t blocked anyone.')),
     ],
   },
-  security: { title: t('Security'), picture: 'community', sections: () => securitySettings(loadReader()) },
+  security: { title: t('Security'), picture: 'community', sections: () => [loadReader().then(securitySettings)] },
   data: { title: t('Data and account'), picture: 'download', sections: () => [dataSettings(), deletionSettings()] },
 };
 

@@ -3,6 +3,7 @@ import { tell } from '../../base/events.js';
 import { rich, t } from '../../i18n/translate.js';
 import { call, path } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
+import { actionButton, problemText } from '../../widgets/action.js';
 import { h, say } from '../../widgets/dom.js';
 import { field, form, wrong } from '../../widgets/form.js';
 import { tokenFeed } from '../post/lists.js';
@@ -29,17 +30,12 @@ function followButton(tag, following) {
     const values = { tag: `#${tag}` };
     button.setAttribute('aria-label', following ? t('Unfollow {tag}', values) : t('Follow {tag}', values));
   }
-  function onclick() {
-    const wanted = !following;
-    setFollowing(tag, wanted).then(
-      () => {
-        following = wanted;
-        draw();
-      },
-      error => say(error.message),
-    );
+  async function toggle() {
+    await setFollowing(tag, !following);
+    following = !following;
+    draw();
   }
-  const button = h('button', { 'data-follow-tag': tag, onclick });
+  const button = actionButton('follow-tag', '', toggle, { 'data-follow-tag': tag });
   draw();
   return button;
 }
@@ -54,7 +50,7 @@ function tagHeading(tag) {
   if (me()) {
     call('GET', tagAddress(tag)).then(
       ({ name, following = false }) => bar.append(followButton(name, following)),
-      error => say(error.message),
+      error => say(problemText(error)),
     );
   }
   return bar;
