@@ -62,6 +62,9 @@ const posts = new Table(async indexes => {
   }
 });
 
+/** By the index of their posts. They have rows of their own, because they also come without those. @type {Table<Record<string, any>>} */
+export const polls = new Table(indexes => posts.load(indexes));
+
 /** @type {WeakSet<object>} the outdated rows that were requested */
 const asked = new WeakSet();
 
@@ -72,7 +75,8 @@ export function postAt(index) {
     posts.want(index, Boolean(post?.isOutdated && !asked.has(post)));
     asked.add(post ?? {});
   }
-  return post && isHiddenAuthor(post, posts.knownAt(index)) ? { isGone: true } : post;
+  const whole = post?.index && polls.get(index) ? { ...post, poll: polls.get(index) } : post;
+  return post && isHiddenAuthor(post, posts.knownAt(index)) ? { isGone: true } : whole;
 }
 
 /** Returns an entry's post. It has no text while it is being loaded, and once it `isGone`. @param {Entry} entry @returns {Post} */
@@ -95,8 +99,11 @@ export const isGone = ({ index, author, boost }) =>
 export const isMutedSince = ({ author, boost, at }) =>
   [author, boost?.user ?? author].some(name => (knownOf(name).mutedAt ?? 0) > at);
 
-/** Splits off a post's boost and its quoted post, which have rows of their own. @param {Post} post @param {number} at */
-function rowOf({ boost, quote, ...post }, at) {
+/** Splits off a post's boost, poll and quoted post, which have rows of their own. @param {Post} post @param {number} at */
+function rowOf({ boost, quote, poll, ...post }, at, hasCounts = false) {
+  if (poll && (hasCounts || !polls.get(post.index))) {
+    polls.put(post.index, poll, at);
+  }
   if (boost) {
     posts.put(boost.index, {}, at);
   }
@@ -118,7 +125,7 @@ export function learnPosts(response, listed = response.posts ?? []) {
   const at = knownAt(response);
   meet(response.users);
   return /** @type {Post[]} */ (listed).map(post => {
-    posts.put(post.index, rowOf(post, at), at);
+    posts.put(post.index, rowOf(post, at, true), at);
     return entryOf(post, at);
   });
 }
