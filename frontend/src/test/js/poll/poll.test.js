@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Browser } from '../browser.js';
+import { Browser, settle } from '../browser.js';
+import { openTab } from './posts.js';
 
 const OPEN = { options: [{ text: 'Monday' }, { text: 'Friday' }], endTime: '2026-01-01T03:00:00Z' };
 const VOTED = { ...OPEN, voterCount: 1, ownChoices: [1] };
@@ -13,13 +14,11 @@ async function selectFriday() {
 }
 
 async function show(poll) {
-  const browser = new Browser();
-  const tab = browser.open();
-  const form = (await tab.load('features/poll/view.js')).pollOf({ index: '7', poll });
+  const opened = await openTab('poll');
+  const form = opened.show({ index: '7', author: 'bob', poll });
   const box = { top: 100, bottom: 300 };
   form.getBoundingClientRect = () => box;
-  tab.window.document.body.append(form);
-  return { browser, form, box, document: tab.window.document };
+  return { ...opened, form, box };
 }
 
 for (const reason of ['ALREADY_VOTED', 'POLL_ENDED']) {
@@ -51,7 +50,7 @@ for (const [reason, poll, message] of [
 
 test('a slow refresh does not undo the vote', async () => {
   const { browser, ballot } = await selectFriday();
-  ballot.refresh();
+  ballot.reload();
   const slow = browser.take();
   ballot.vote();
   await browser.take().answer(VOTED);
@@ -94,21 +93,40 @@ test('the cluster ends a poll, whatever the clock of the device says', async () 
 });
 
 test('a vote that reached no host says so until it turns out to have counted', async () => {
-  const { browser, form, document } = await show(OPEN);
+  const { browser, page, form, document } = await show(OPEN);
   form.querySelector('[value="1"]').checked = true;
   for (const type of ['change', 'submit']) {
     form.dispatchEvent(new document.defaultView.Event(type));
   }
   await browser.advance(120_000);
   assert.match(form.textContent, /Not saved: Can’t reach Parley/);
-  await browser.requests.at(-1).answer(VOTED);
+  page.learnPosts({ posts: [{ index: '7', author: 'bob', poll: VOTED }] });
+  await settle();
   assert.doesNotMatch(form.textContent, /Not saved/);
 });
 
-test('a deleted poll is not requested again', async () => {
-  const { browser, form } = await show(OPEN);
+test('a poll that no longer exists takes its post along', async () => {
+  const { browser, page } = await show(OPEN);
   await browser.advance(2_000);
   await browser.take().answer({}, 404);
-  assert.match(form.textContent, /no longer available/);
-  await browser.assertSilent();
+  assert.ok(page.postAt('7').isGone);
+});
+
+test('a vote shows in every view of its poll, and neither a slow list nor the stream undoes it', async () => {
+  const { browser, tab, page, form, fire, show: showAgain } = await show(OPEN);
+  const post = page.postAt('7');
+  const other = showAgain(post);
+  const list = (await tab.load('transport/call.js')).call('GET', '/v1/posts');
+  const slow = browser.take();
+  form.querySelector('[value="1"]').checked = true;
+  await fire(form, 'change');
+  await fire(form, 'submit');
+  await fire(form, 'submit');
+  await browser.take().answer(VOTED);
+  await slow.answer({ posts: [post] });
+  page.learnPosts(await list);
+  page.learnNew(post);
+  await settle();
+  assert.match(other.textContent, /Your vote was counted/);
+  assert.equal(page.postAt('7').poll.voterCount, 1);
 });

@@ -49,7 +49,7 @@ test('a change of all following dates begins with the next one, and sends only w
   assert.ok(!document.querySelector('textarea'), 'only the author has the text');
   document.querySelector('[name=location]').value = 'Hall';
   await submit();
-  const expected = { number: 2, following: true, location: 'Hall', options: [], replaces: 0 };
+  const expected = { number: 2, following: true, location: 'Hall', replaces: 0 };
   const request = browser.take();
   assert.deepEqual(request.body, expected);
   await request.answer({ reason: 'EDIT_CONFLICT' }, 412);

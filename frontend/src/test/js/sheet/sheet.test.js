@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Browser, settle } from '../browser.js';
+import { openTab } from '../poll/posts.js';
 
 const SHEET = { names: 'AUTHOR', notice: 'Nicht anonym.' };
 const OPEN = {
@@ -20,61 +21,56 @@ const answered = (choice, ownAnswer) => ({
 async function open(poll) {
   const browser = new Browser();
   const tab = browser.open();
-  const { SheetState } = await tab.load('store/sheet.js');
-  return { browser, tab, state: new SheetState('7', poll) };
+  const { SheetState, answer } = await tab.load('store/sheet.js', 'features/sheet/answer.js');
+  const state = new SheetState('7', poll);
+  return { browser, tab, state, send: choices => answer(state, () => [{ choices }]) };
 }
 
 async function show(poll, post = {}) {
-  const browser = new Browser();
-  const tab = browser.open();
-  tab.window.document.documentElement.dataset.pictureTypes = 'image/png';
-  const form = (await tab.load('features/sheet/view.js')).sheetOf({ ...POST, ...post, poll });
-  form.getBoundingClientRect = () => ({ top: 100, bottom: 300 });
-  tab.window.document.body.append(form);
-  return { browser, tab, form };
+  const opened = await openTab();
+  return { ...opened, form: opened.show({ ...POST, ...post, poll }) };
 }
 
 const linesOf = file => new TextDecoder('utf-16le').decode(file).split('\r\n').slice(1, -1);
 
 /** Shows a sheet, and checks its first option. */
 async function choose(poll = { ...OPEN, multiple: true }, key = '') {
-  const { browser, tab, form } = await show(poll);
-  const fire = (target, type) =>
-    target.dispatchEvent(Object.assign(new tab.window.document.defaultView.Event(type, { bubbles: true }), { key }));
-  const bar = form.querySelector('.sheet-save');
-  bar.scrollIntoView = () => {};
+  const shown = await show(poll);
+  const { form, fire } = shown;
   const input = form.querySelector('input');
-  fire(input, 'keydown');
-  input.checked = true;
-  fire(input, 'change');
-  return { browser, form, bar, submit: () => fire(form, 'submit') };
+  await fire(input, 'keydown', { key });
+  for (const each of form.querySelectorAll('input')) {
+    each.checked = each === input;
+  }
+  await fire(input, 'change');
+  return { ...shown, bar: form.querySelector('.sheet-save'), submit: () => fire(form, 'submit') };
 }
 
 test('a slow refresh does not bring back a withdrawn answer', async () => {
-  const { browser, state } = await open(answered(1, '9'));
-  state.refresh();
+  const { browser, state, send } = await open(answered(1, '9'));
+  state.reload();
   const slow = browser.take();
-  state.answer([]);
+  send([]);
   const withdrawal = browser.take();
-  assert.deepEqual(withdrawal.body, { choices: [], replaces: '9' });
+  assert.deepEqual(withdrawal.body, { choices: [], replaces: '9', keepIfOthersWait: true });
   await withdrawal.answer(OPEN);
   await slow.answer(answered(1, '9'));
   assert.equal(state.held.length, 0);
 });
 
 test('a selection does not replace an answer that another device gave meanwhile', async () => {
-  const { browser, state } = await open(OPEN);
+  const { browser, state, send } = await open(OPEN);
   state.selected = [0];
-  state.refresh();
+  state.reload();
   await browser.take().answer(answered(1, '9'));
-  const refused = assert.rejects(state.answer(state.selected), /changed elsewhere/);
+  const refused = assert.rejects(send(state.selected), /changed elsewhere/);
   const request = browser.take();
-  assert.deepEqual(request.body, { choices: [0] });
+  assert.deepEqual(request.body, { choices: [0], keepIfOthersWait: true });
   await request.answer({ reason: 'ANSWER_CONFLICT' }, 412);
   await browser.take().answer(answered(1, '9'));
   await refused;
   assert.deepEqual([...state.selected], [1]);
-  state.answer([0]);
+  send([0]);
   assert.equal(browser.take().body.replaces, '9');
 });
 
@@ -114,7 +110,7 @@ test('a choice is marked, and has the button below it, until it is saved', async
 test('a single choice is sent at once, unless an arrow key made it', async () => {
   const { browser, form, bar } = await choose(OPEN);
   const request = browser.take();
-  assert.deepEqual(request.body, { choices: [0] });
+  assert.deepEqual(request.body, { choices: [0], keepIfOthersWait: true });
   await request.answer(answered(0, '9'));
   assert.ok(bar.hidden);
   assert.match(form.textContent, /Your answer: Yes/);
@@ -128,7 +124,7 @@ test('a full option offers its waiting list, and shows the position', async () =
   const { browser, form } = await choose(full);
   assert.match(form.textContent, /Join the waiting list/);
   const request = browser.take();
-  assert.deepEqual(request.body, { people: [{ choices: [0], mayWait: true }] });
+  assert.deepEqual(request.body, { people: [{ choices: [0], mayWait: true }], keepIfOthersWait: true });
   await request.answer(withSheet(full, { ownPeople: [{ waiting: [{ position: 2 }] }] }));
   assert.match(form.textContent, /Waiting list: no. 2/);
   assert.doesNotMatch(form.textContent, /Your answer/);
@@ -141,6 +137,7 @@ test('quick taps for two children both count, and a second tap takes one back', 
     { id: '1', name: 'Leo' },
     { id: '2', name: 'Mia' },
   ];
+  await browser.advance(0);
   await browser.take().answer({ names });
   const tap = (name, position) => form.querySelector(`[aria-label=${name}] [value="${position}"]`).click();
   const ownPeople = names.map((name, i) => ({ ...name, choices: [i] }));
@@ -150,11 +147,11 @@ test('quick taps for two children both count, and a second tap takes one back', 
   await settle();
   await browser.take().answer(withSheet(poll, { ownAnswer: '8', ownPeople: ownPeople.slice(0, 1) }));
   const second = browser.take();
-  assert.deepEqual(second.body, { people: sent, replaces: '8' });
+  assert.deepEqual(second.body, { people: sent, replaces: '8', keepIfOthersWait: true });
   await second.answer(withSheet(poll, { ownAnswer: '9', ownPeople }));
   tap('Leo', 0);
   await settle();
-  assert.deepEqual(browser.take().body, { people: sent.slice(1), replaces: '9' });
+  assert.deepEqual(browser.take().body, { people: sent.slice(1), replaces: '9', keepIfOthersWait: true });
 });
 
 test('the CSV file names each person, her member, and who waits', async () => {
@@ -177,12 +174,13 @@ test('the CSV file names each person, her member, and who waits', async () => {
 });
 
 test('an answer that reached no host says so until it turns out to be saved', async () => {
-  const { browser, bar, submit } = await choose();
+  const { browser, page, bar, submit } = await choose();
   submit();
   await browser.advance(120_000);
   assert.ok(!bar.hidden);
   assert.match(bar.textContent, /Not saved: Can’t reach Parley.*Save answer/);
-  await browser.requests.findLast(({ url }) => url.pathname.endsWith('/poll')).answer(answered(0, '9'));
+  page.learnPosts({ posts: [{ ...POST, poll: answered(0, '9') }] });
+  await settle();
   assert.ok(bar.hidden);
 });
 
@@ -277,19 +275,21 @@ test('the tools follow the rights and the thread', async () => {
 
 test('a quiet sheet follows a manager’s change, and marks what is newer than the answer', async () => {
   const poll = answered(1, '9');
-  const { browser, tab, form } = await show(poll);
+  const { browser, page, form } = await show(poll);
   for (let i = 0; i < 100; i++) {
     await browser.advance(2_000);
     await browser.requests.shift()?.answer(poll);
   }
-  (await tab.load('base/events.js')).tell('edited', { index: '7' });
-  await browser.advance(2_000);
+  await browser.assertSilent(10_000);
   const changes = [
     { kind: 'OPTION_ADDED', option: 2, revision: 1 },
     { kind: 'OPTION_REWORDED', option: 1, oldText: 'I drive', revision: 2 },
   ].map(change => ({ ...change, by: 'max', time: POST.createTime }));
   const options = ['Yes', 'Van', 'Cake'].map(text => ({ text }));
-  await browser.take().answer(withSheet({ ...poll, options }, { changes, revision: 2, ownRevision: 1 }));
+  page.learnPosts({
+    posts: [{ ...POST, poll: withSheet({ ...poll, options }, { changes, revision: 2, ownRevision: 1 }) }],
+  });
+  await settle();
   assert.match(form.querySelector('fieldset').textContent, /Yes.*Van.*Cake/);
   assert.match(form.querySelector('.sheet-news').textContent, /Van.*I drive.*@max/);
   assert.match(form.querySelector('details').textContent, /Cake/);
@@ -325,7 +325,7 @@ test('after the end, a reader can change Yes to No, but not back', async () => {
 });
 
 test('notifications about one sheet say what happened, and to which option', async () => {
-  const { tab } = await show(OPEN);
+  const { tab, page } = await show(OPEN);
   const { reasonFor } = await tab.load('features/notification/lines.js');
   const sheetChanges = [{ kind: 'TIME' }, { kind: 'PLACES', option: 1 }];
   for (const [notification, expected, post] of [
@@ -338,7 +338,8 @@ test('notifications about one sheet say what happened, and to which option', asy
     [{ kind: 'SHEET_REMINDER' }, /reminded you/, { poll: answered(0, '9') }],
     [{ kind: 'SHEET_REMINDER' }, /reminded you/, { poll: { ...OPEN, ended: true } }],
   ]) {
-    const [, words] = reasonFor({ ...notification, user: 'coach', post: { ...POST, ...post } });
+    const [entry] = page.learnPosts({ posts: [{ ...POST, ...post }] });
+    const [, words] = reasonFor({ ...notification, user: 'coach', post: entry });
     assert.match(words.map(word => word.textContent ?? word).join(''), expected);
   }
 });
@@ -356,24 +357,23 @@ test('a sheet that is used again keeps its audience, and its hour in summer time
   process.env.TZ = 'Europe/Berlin';
   const { nextDraft } = await new Browser().open().load('features/sheet/again.js');
   const startTime = '2040-03-24T09:00:00Z';
-  const { group, poll } = nextDraft(
-    { ...POST, group: 'team' },
-    withSheet({ ...OPEN, endTime: startTime }, { event: { startTime } }),
-  );
+  const { group, poll } = nextDraft({
+    ...POST,
+    group: 'team',
+    poll: withSheet({ ...OPEN, endTime: startTime }, { event: { startTime } }),
+  });
   const later = '2040-03-31T08:00:00.000Z';
   assert.deepEqual([group, poll.sheet.event.startTime, poll.sheet.endTime], ['team', later, later]);
 });
 
 test('a correction sends only what differs, and keeps another organizer’s changes after a conflict', async () => {
   const poll = withSheet(OPEN, { organizes: true });
-  const { browser, tab, form } = await show(poll);
-  const { document } = tab.window;
-  const create = document.createElement.bind(document);
-  document.createElement = tag =>
-    Object.assign(create(tag), { showModal() {}, validity: { valid: true }, elements: [] });
-  tab.window.FormData = class {
-    *[Symbol.iterator]() {}
-  };
+  const { browser, document, form, confirm } = await show(poll);
+  const create = document.createElement;
+  document.createElement = tag => Object.assign(create(tag), { validity: { valid: true } });
+  form.querySelector('[data-action=correct-sheet]').click();
+  await confirm();
+  assert.deepEqual([browser.requests.length, document.querySelector('dialog')], [0, null], 'nothing was changed');
   form.querySelector('[data-action=correct-sheet]').click();
   const dialog = document.querySelector('dialog');
   assert.ok(!dialog.querySelector('textarea'), 'only the author has the text');
@@ -392,4 +392,23 @@ test('a correction sends only what differs, and keeps another organizer’s chan
     .take()
     .answer(withSheet({ ...poll, options: [...OPEN.options, { text: 'Tea' }] }, { revision: 1, event }));
   save(1, 3, { ...event, location: 'Hall' });
+});
+
+test('the tools follow a thread that is closed later', async () => {
+  const { page, form } = await show(withSheet(OPEN, { organizes: true }));
+  page.changePost('7', { threadClosed: true });
+  await settle();
+  assert.ok(form.querySelector('[data-action=correct-sheet]').hidden);
+});
+
+test('a radio button asks before a place is traded for the waiting list, and Cancel keeps it', async () => {
+  const options = ['16:00', '16:15'].map(text => ({ text, places: 1, voteCount: 1 }));
+  const { browser, document, form, bar } = await choose(
+    withSheet({ ...answered(1, '9'), options }, { waitingList: true }),
+  );
+  assert.match(document.querySelector('dialog').textContent, /Give up your place.*16:15/);
+  document.querySelector('dialog').close();
+  await settle();
+  assert.ok(bar.hidden && form.querySelector('[value="1"]').checked);
+  assert.equal(browser.requests.length, 0);
 });

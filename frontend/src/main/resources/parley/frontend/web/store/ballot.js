@@ -1,52 +1,97 @@
-/** Loads the results of a poll, and sends the reader's vote. */
-import { t } from '../i18n/translate.js';
-import { call, path, query, Refused } from '../transport/call.js';
-import { me } from '../transport/session.js';
-
 /**
- * @typedef {object} Poll
- * @property {{text: string, voteCount?: number, places?: number, declines?: boolean, waitingCount?: number}[]} options
- * @property {string} endTime
- * @property {boolean} [ended]
- * @property {boolean} [multiple]
- * @property {boolean} [totalsHidden]
- * @property {number} [voterCount]
- * @property {number[]} [ownChoices]
- * @property {object} [sheet]
+ * Loads the results of polls, and sends the reader's vote. Each poll has one row in {@link polls}, and one
+ * {@link PollState} for what she has not saved yet. All views of it share both.
  */
+import { hear } from '../base/events.js';
+import { changed } from '../base/follow.js';
+import { t } from '../i18n/translate.js';
+import { call, knownAt, path, query, Refused } from '../transport/call.js';
+import { me } from '../transport/session.js';
+import { forgetPost, outdate, polls } from './posts.js';
+import { keepNewest } from './table.js';
 
-/** @type {Record<string, string>} */
-const REFUSALS = {
-  ALREADY_VOTED: t('You have already voted, and a vote can’t be changed.'),
-  POLL_ENDED: t('The poll ended before your vote arrived.'),
-};
+/** @typedef {{text: string, voteCount?: number, places?: number, declines?: boolean, waitingCount?: number}} Option */
+/** @typedef {Record<string, any> & {options: Option[], ownChoices?: number[]}} Poll a Poll of parley.proto */
 
-/** One reader's state of one poll. Only the cluster decides when the poll ends: the device's clock may be wrong. */
-export class Ballot {
-  #address;
-  #reader = me();
-  #isLoading = false;
-  /** A post from the live stream has no results, so even an ended poll is loaded once. */
-  #isFinal = false;
+const STATES_MAX = 1_000;
 
+/** @type {Map<string, any>} by index, because edits and scrolling replace a post's elements */
+const states = new Map();
+hear({ session: () => states.clear() });
+
+/** @param {Record<string, any>} poll */
+const textRevision = ({ sheet }) =>
+  sheet?.changes?.findLast((/** @type {{kind: string}} */ { kind }) => ['TEXT_REWORDED', 'POST_EDITED'].includes(kind))
+    ?.revision;
+
+/** Stores a poll that came without its post. @param {string} index @param {Poll} poll @param {number} at */
+export function learnPoll(index, poll, at) {
+  const before = polls.get(index) ?? poll;
+  polls.put(index, poll, at);
+  if (textRevision(polls.get(index) ?? before) !== textRevision(before)) {
+    outdate(index); // nobody should confirm an answer below the old text
+  }
+}
+
+/** Returns the state of a poll. @template State @param {new (index: string, poll: Poll) => State} Kind @param {string} index @param {Poll} poll @returns {State} */
+export function stateOf(Kind, index, poll) {
+  keepNewest(states, index, states.get(index) ?? new Kind(index, poll), STATES_MAX);
+  return states.get(index);
+}
+
+/** What polls and sign-up sheets share. Only the cluster decides when they end: the device's clock may be wrong. */
+export class PollState {
+  #last;
+  reader = me();
+
+  /** @param {string} index @param {Poll} poll */
+  constructor(index, poll) {
+    this.index = index;
+    this.address = path`/v1/posts/${index}`;
+    this.#last = poll;
+  }
+
+  /** A view may outlast the row, for example during a sign-out. */
+  get poll() {
+    this.#last = /** @type {Poll} */ (polls.get(this.index) ?? this.#last);
+    return this.#last;
+  }
+
+  /** After a failure, the last results remain. The page's header shows connection problems. */
+  reload() {
+    return call('GET', `${this.address}/poll${query({ viewer: this.reader })}`).then(
+      poll => learnPoll(this.index, poll, knownAt(poll)),
+      error => error.status === 404 && me() === this.reader && forgetPost(this.index),
+    );
+  }
+
+  /** After a refusal, shows the poll as it is now. @param {string} method @param {string} suffix @param {object} body */
+  async write(method, suffix, body) {
+    const isWanted = () => me() === this.reader;
+    try {
+      const poll = await call(method, this.address + suffix, { body, limited: method === 'PUT', isWanted });
+      if (isWanted()) {
+        learnPoll(this.index, poll, knownAt(poll));
+      }
+    } catch (error) {
+      if (error instanceof Refused) {
+        await this.reload();
+        if (error.reason === 'POLL_ENDED') {
+          error.message = this.poll.sheet ? t('Answers are closed.') : t('The poll ended before your vote arrived.');
+        }
+      }
+      throw error;
+    }
+  }
+}
+
+export class Ballot extends PollState {
   /** @type {number[]} the options that the reader has selected but not sent, in ascending order */
   selected = [];
-  /** Whether the post was deleted, or the reader has lost access to it. */
-  isGone = false;
   /** Whether the reader has asked for the results before voting. */
   wantsResults = false;
   /** @type {Error | undefined} why the last vote failed */
   #failure;
-
-  /**
-   * @param {string} index
-   * @param {Poll} poll
-   */
-  constructor(index, poll) {
-    this.#address = path`/v1/posts/${index}/poll`;
-    this.index = index;
-    this.poll = poll;
-  }
 
   get hasVoted() {
     return Boolean(this.poll.ownChoices?.length);
@@ -58,74 +103,25 @@ export class Ballot {
   }
 
   get acceptsVote() {
-    return !(this.hasVoted || this.poll.ended || this.isGone);
+    return !(this.hasVoted || this.poll.ended);
   }
 
   get showsResults() {
     return !this.poll.totalsHidden && (this.wantsResults || !this.acceptsVote);
   }
 
-  /** Loads the results if they can still change. After a failure, the last results remain. */
-  async refresh() {
-    if (!(this.#isLoading || this.#isFinal || this.isGone)) {
-      this.#isLoading = true;
-      await this.#load();
-      this.#isLoading = false;
-    }
-  }
-
-  /** Votes for the selected options. The message of an error is for the reader. */
+  /** Votes for the selected options. */
   async vote() {
-    const choices = this.selected;
-    if (!choices.length) {
+    if (!this.selected.length) {
       throw new Error(t('Choose an option first.'));
     }
     this.#failure = undefined;
-    await this.#send(choices).catch(error => {
-      this.#failure = error;
-      throw error;
-    });
-  }
-
-  /** @param {number[]} choices */
-  async #send(choices) {
-    try {
-      this.#accept(await this.#call('POST', '/votes', { user: this.#reader, choices }));
-    } catch (error) {
-      if (!(error instanceof Refused && error.reason in REFUSALS)) {
-        throw error;
-      }
-      // An earlier attempt may have counted, although its response was lost.
-      await this.#load();
-      if (this.poll.ownChoices?.join() !== choices.join()) {
-        throw new Error(REFUSALS[error.reason]);
-      }
-    }
-  }
-
-  #load() {
-    return this.#call('GET', query({ viewer: this.#reader })).then(
-      poll => this.#accept(poll),
-      error => {
-        this.isGone = error.status === 404; // the page's header shows connection problems
-      },
+    await this.write('POST', '/poll/votes', { user: this.reader, choices: this.selected }).catch(
+      error => (this.#failure = error),
     );
-  }
-
-  /**
-   * @param {string} method
-   * @param {string} suffix
-   * @param {object} [body]
-   */
-  #call(method, suffix, body) {
-    return call(method, this.#address + suffix, { body, isWanted: () => me() === this.#reader });
-  }
-
-  /** Ignores a response from before the reader's vote, which can arrive after it. @param {Poll} poll */
-  #accept(poll) {
-    if (!this.hasVoted || poll.ownChoices?.length) {
-      this.poll = poll;
-      this.#isFinal = Boolean(poll.ended);
+    changed();
+    if (this.failure) {
+      throw this.failure;
     }
   }
 }

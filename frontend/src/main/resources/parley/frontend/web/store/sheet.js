@@ -1,43 +1,15 @@
-/** Loads a sign-up sheet, and sends the reader's changes. They bypass the outbox, because a place cannot wait. */
-import { t } from '../i18n/translate.js';
-import { call, path, query, Refused } from '../transport/call.js';
+/** Sends the reader's changes to sign-up sheets. They bypass the outbox, because a place cannot wait. */
+import { changed } from '../base/follow.js';
+import { call, knownAt, path, query, Refused } from '../transport/call.js';
 import { me } from '../transport/session.js';
-import { outdate } from './posts.js';
+import { PollState } from './ballot.js';
+import { polls } from './posts.js';
+import { Table } from './table.js';
 
-/** @typedef {import('../features/sheet/event.js').SheetEvent} SheetEvent */
-
-/**
- * @typedef {object} Sheet
- * @property {string} names
- * @property {SheetEvent} [event]
- * @property {number} [revision]
- * @property {string} [ownAnswer]
- * @property {string} [nextReminderTime]
- * @property {boolean} [isFinal]
- * @property {boolean} [cancelled]
- * @property {boolean} [endedEarly]
- * @property {boolean} [ownAnswerOutdated]
- * @property {boolean} [mayWithdraw]
- * @property {boolean} [organizes]
- * @property {boolean} [managesAnswers]
- * @property {boolean} [severalPeople]
- * @property {boolean} [waitingList]
- * @property {boolean} [reminds]
- * @property {import('../features/sheet/series.js').SeriesDate} [series]
- * @property {Person[]} [ownPeople]
- * @property {number} [ownRevision]
- * @property {import('../features/sheet/changes.js').Change[]} [changes]
- */
-
-/** @typedef {import('./ballot.js').Poll & {sheet: Sheet}} Poll */
 /** @typedef {{user: string, displayName?: string, choices?: number[], time?: string, index?: string, outdated?: boolean, people?: Person[]}} Answer */
-/** @typedef {{id?: string, name?: string, choices?: number[], waiting?: {option?: number, position?: number}[]}} Person Without an id and a name, the member herself. */
+/** @typedef {{id?: string, name?: string, choices?: number[], waiting?: {option?: number, position?: number}[], mayWait?: boolean}} Person Without an id and a name, the member herself. */
 
 const ANSWERS_MAX = 10_000;
-
-/** @param {Poll} poll */
-const textRevision = ({ sheet }) =>
-  sheet.changes?.findLast(({ kind }) => kind === 'TEXT_REWORDED' || kind === 'POST_EDITED')?.revision;
 
 /** Returns the options in which a person has a place or waits, in ascending order. @param {Person} person */
 export const choicesOf = ({ choices = [], waiting = [] }) =>
@@ -46,38 +18,66 @@ export const choicesOf = ({ choices = [], waiting = [] }) =>
 /** Hosts give the member herself the id "0". @param {Person} person */
 export const hasId = ({ id }) => Number(id) > 0;
 
-/** One reader's state of one sheet. */
-export class SheetState {
-  #address;
-  #reader = me();
-  #running = 0;
-  /** Requests are numbered, so that a slow response cannot replace that of a later request. */
-  #lastSent = 0;
-  #lastAccepted = 0;
+/** @param {Person} a @param {Person} b */
+export const isSamePerson = (a, b) =>
+  hasId(a) && hasId(b) ? a.id === b.id : a.name || b.name ? a.name === b.name : hasId(a) === hasId(b);
+
+/** Returns the choices of a person that she lacks in another answer. @param {Person} person @param {Person[]} others */
+export const addedChoices = (person, others) =>
+  choicesOf(person).filter(
+    position => !choicesOf(others.find(it => isSamePerson(it, person)) ?? {}).includes(position),
+  );
+
+/** Its only row is the reader's. @type {Table<Person[]>} */
+export const answerNames = new Table(async ([reader]) => {
+  const response = await call('GET', path`/v1/users/${reader}/answer-names`);
+  /** @type {Person[]} */
+  const stored = response.names ?? [];
+  const added = knownNames().filter(it => !(it.id || stored.some(name => isSamePerson(name, it))));
+  answerNames.put(reader, [...stored, ...added], knownAt(response));
+});
+
+/** Returns the people for whom the reader answers, such as her children. A new one has no id until an answer stores it. */
+export const knownNames = () => answerNames.get(me()) ?? [];
+
+/** @param {string} name */
+export function addName(name) {
+  if (!knownNames().some(other => other.name === name)) {
+    answerNames.put(me(), [...knownNames(), { name }]);
+  }
+}
+
+/** Erases a name, also from all her answers. @param {Person} person */
+export async function removeName(person) {
+  if (person.id) {
+    await call('DELETE', path`/v1/users/${me()}/answer-names/${person.id}`);
+  }
+  answerNames.put(
+    me(),
+    knownNames().filter(other => !isSamePerson(other, person)),
+  );
+  const isRemoved = (/** @type {Person} */ { id }) => person.id && id === person.id;
+  for (const index of polls.keys().filter(index => polls.get(index)?.sheet?.ownPeople?.some(isRemoved))) {
+    const { sheet, ...poll } = polls.get(index) ?? {};
+    const ownPeople = sheet.ownPeople.map((/** @type {Person} */ it) => (isRemoved(it) ? { ...it, name: '' } : it));
+    polls.put(index, { ...poll, sheet: { ...sheet, ownPeople } });
+  }
+}
+
+export class SheetState extends PollState {
   /** @type {{choices: number[], replaces?: string} | undefined} an unsent selection, and the answer that it began with */
   #draft;
-  /** @type {{choices: number[], error: Error & {reason?: string}} | undefined} the last answer, if it failed */
+  /** @type {{choices: number[], kept?: string, error: Error & {reason?: string}} | undefined} the last answer, if it failed */
   #failed;
-
-  /** Whether the post was deleted, or the reader has lost access to it. */
-  isGone = false;
-  isSending = false;
-  /** Called when a change begins or ends. */
-  onchange = () => {};
-
-  /** @param {string} index @param {Poll} poll */
-  constructor(index, poll) {
-    this.#address = path`/v1/posts/${index}`;
-    this.index = index;
-    this.poll = poll;
-  }
+  /** @type {Promise<unknown> | undefined} */
+  #lastTurn;
 
   get isOpen() {
-    return !(this.poll.ended || this.isGone);
+    return !this.poll.ended;
   }
 
   get mayWithdraw() {
-    return this.held.length > 0 && (this.isOpen || Boolean(this.poll.sheet.mayWithdraw && !this.isGone));
+    return this.held.length > 0 && Boolean(this.isOpen || this.poll.sheet.mayWithdraw);
   }
 
   /** After the end, the reader can only decline, or give up some of several choices. @param {number} position */
@@ -106,75 +106,97 @@ export class SheetState {
     return this.selected.join() !== this.held.join();
   }
 
+  get isSending() {
+    return Boolean(this.#lastTurn);
+  }
+
+  /** Whether the reader has chosen something that no host has taken or refused. */
+  get isUnsaved() {
+    return !this.isSending && (this.isChanged || Boolean(this.failure && !(this.failure instanceof Refused)));
+  }
+
   /** Why the last answer is not saved. It lasts while it is true, until the reader chooses or sends again. */
   get failure() {
-    const { choices = [], error } = this.#failed ?? {};
-    const hasRoom =
-      (this.poll.voterCount ?? 0) < ANSWERS_MAX &&
-      choices.every(position => this.held.includes(position) || !this.isFull(position));
+    const { choices = [], kept, error } = this.#failed ?? {};
+    const hasRoom = (this.poll.voterCount ?? 0) < ANSWERS_MAX && !choices.some(position => this.isFull(position));
     const isOver = error?.reason === 'OPTION_FULL' ? hasRoom : error?.reason === 'POLL_ENDED' && this.isOpen;
-    return isOver ? undefined : error;
+    if (kept !== this.poll.sheet.ownAnswer) {
+      this.#failed = undefined; // only the response was lost, or she has answered elsewhere
+    }
+    return isOver ? undefined : this.#failed?.error;
   }
 
   /** The positions of the checked options, in ascending order. */
   get selected() {
+    if (this.#draft?.choices.join() === this.held.join()) {
+      this.#draft = undefined; // it must not return when her answer changes
+    }
     const choices = this.#draft?.choices;
     return choices && [...choices, ...this.held].every(position => this.mayToggle(position)) ? choices : this.held;
   }
 
   set selected(choices) {
     this.#failed = undefined;
-    this.#draft = { replaces: this.poll.sheet.ownAnswer, ...this.#draft, choices };
-    this.#dropUnchangedDraft();
+    this.#draft = { replaces: this.replaces, choices };
+    changed();
   }
 
-  /** Loads the counts if they can still change. After a failure, the last ones remain. */
-  async refresh() {
-    if (!(this.#running || this.poll.sheet.isFinal || this.isGone)) {
-      await this.reload();
-    }
+  /** The answer that the reader saw when she began to choose. */
+  get replaces() {
+    return this.isChanged ? this.#draft?.replaces : this.poll.sheet.ownAnswer;
   }
 
-  /** Replaces the reader's answer. @param {number[]} choices none to withdraw it */
-  answer(choices) {
-    const replaces = this.#draft ? this.#draft.replaces : this.poll.sheet.ownAnswer;
-    this.selected = choices;
-    // She waits only for an option that she has seen as full.
-    const mayWait = choices.some(position => this.isFull(position) && !this.poll.ownChoices?.includes(position));
-    const body = mayWait && this.poll.sheet.waitingList ? { people: [{ choices, mayWait }] } : { choices };
-    return this.#write('PUT', path`/sheet/answers/${this.#reader}`, { ...body, replaces }).catch(error => {
-      this.#failed = { choices, error };
-      this.onchange();
-      throw error;
+  /** Runs work after the earlier work has ended, because each answer replaces the whole last one. @param {() => Promise<unknown>} work */
+  inTurn(work) {
+    const turn = (this.#lastTurn?.then(work, work) ?? work()).finally(() => {
+      this.#lastTurn = this.#lastTurn === turn ? undefined : this.#lastTurn;
+      changed();
     });
+    this.#lastTurn = turn;
+    changed();
+    return turn;
   }
 
-  /** Replaces the reader's answer, and leaves out the people without a choice. @param {(Person & {mayWait?: boolean})[]} all */
-  answerFor(all) {
-    const { ownAnswer: replaces, severalPeople, waitingList } = this.poll.sheet;
+  /**
+   * Replaces the reader's answer, and leaves out the people without a choice.
+   *
+   * @param {Person[]} all
+   * @param {{replaces?: string, keepIfOthersWait?: boolean}} conditions
+   */
+  async answer(all, conditions) {
+    const { severalPeople, waitingList } = this.poll.sheet;
     const people = all
       .map(it => ({
         ...(hasId(it) ? { id: it.id } : { name: it.name || undefined }),
         choices: choicesOf(it),
-        mayWait: it.mayWait || undefined,
+        mayWait: (waitingList && it.mayWait) || undefined,
       }))
       .filter(({ choices }) => choices.length);
     const body = severalPeople || waitingList ? { people } : { choices: people[0]?.choices ?? [] };
-    return this.#write('PUT', path`/sheet/answers/${this.#reader}`, { ...body, replaces });
+    const choices = all.flatMap(person => addedChoices(person, this.people));
+    this.#failed = undefined;
+    await this.write('PUT', path`/sheet/answers/${this.reader}`, { ...body, ...conditions }).catch(error => {
+      if (error.reason !== 'STATE_CHANGED') {
+        const isRefused = error instanceof Refused;
+        this.#draft = isRefused ? undefined : this.#draft;
+        this.#failed = { choices, error, kept: isRefused ? this.poll.sheet.ownAnswer : conditions.replaces };
+      }
+      throw error;
+    });
   }
 
   /** @param {object} change fields of an UpdateSheetRequest */
   update(change) {
-    return this.#write('PATCH', '/sheet', { user: this.#reader, ...change });
+    return this.write('PATCH', '/sheet', { user: this.reader, ...change });
   }
 
   /** @param {Answer} answer */
   removeAnswer({ index }) {
-    return this.#write('POST', '/sheet/removals', { user: this.#reader, answer: index });
+    return this.write('POST', '/sheet/removals', { user: this.reader, answer: index });
   }
 
   remind() {
-    return this.#write('POST', '/sheet/reminders', { user: this.#reader }).catch(error => {
+    return this.write('POST', '/sheet/reminders', { user: this.reader }).catch(error => {
       // An earlier attempt may have sent the reminder, although its response was lost.
       if (!(error.unsure && error.reason === 'REMINDED_RECENTLY')) {
         throw error;
@@ -190,70 +212,11 @@ export class SheetState {
    * @returns {Promise<string | undefined>} the token of the next page
    */
   async loadNames(byUser, request) {
-    const suffix = `/sheet/answers${query({ user: this.#reader, ...request })}`;
-    const { answers = [], nextPageToken: pageToken } = await this.#call('GET', suffix);
+    const suffix = `/sheet/answers${query({ user: this.reader, ...request })}`;
+    const { answers = [], nextPageToken: pageToken } = await call('GET', this.address + suffix);
     for (const answer of answers) {
       byUser.set(answer.user, answer);
     }
     return pageToken && !answers.length ? this.loadNames(byUser, { ...request, pageToken }) : pageToken;
-  }
-
-  /** After a refusal, shows the sheet as it is now. @param {string} method @param {string} suffix @param {object} body */
-  async #write(method, suffix, body) {
-    this.isSending = true;
-    this.onchange();
-    try {
-      await this.#fetch(method, suffix, body);
-    } catch (error) {
-      if (error instanceof Refused) {
-        await this.reload();
-        this.#draft = undefined;
-        if (error.reason === 'POLL_ENDED') {
-          error.message = t('Answers are closed.');
-        }
-      }
-      throw error;
-    } finally {
-      this.isSending = false;
-      this.onchange();
-    }
-  }
-
-  reload() {
-    return this.#fetch('GET', `/poll${query({ viewer: this.#reader })}`).catch(error => {
-      this.isGone ||= error.status === 404; // the page's header shows connection problems
-    });
-  }
-
-  /** @param {string} method @param {string} suffix @param {object} [body] */
-  async #fetch(method, suffix, body) {
-    const number = ++this.#lastSent;
-    this.#running++;
-    const poll = await this.#call(method, suffix, body).finally(() => this.#running--);
-    // A read that overtakes a correction has the higher number, but the older sheet.
-    const newerBy = (poll.sheet.revision ?? 0) - (this.poll.sheet.revision ?? 0);
-    if ((newerBy || number - this.#lastAccepted) > 0) {
-      this.#lastAccepted = number;
-      if (textRevision(poll) !== textRevision(this.poll)) {
-        outdate(this.index); // nobody should confirm an answer below the old text
-      }
-      this.poll = poll;
-      this.#dropUnchangedDraft();
-      if (this.#failed?.choices.join() === this.held.join()) {
-        this.#failed = undefined; // only the response was lost
-      }
-    }
-  }
-
-  /** @param {string} method @param {string} suffix @param {object} [body] */
-  #call(method, suffix, body) {
-    const isWanted = () => me() === this.#reader;
-    return call(method, this.#address + suffix, { body, limited: method === 'PUT', isWanted });
-  }
-
-  #dropUnchangedDraft() {
-    if (!this.isChanged) {
-      this.#draft = undefined;
-    }
   }
 }

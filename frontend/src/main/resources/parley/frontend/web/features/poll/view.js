@@ -1,14 +1,13 @@
 /** Shows the poll of a post. Results change in place, so a refresh keeps the focus and the selection. */
-import { hear, tell } from '../../base/events.js';
-import { onChange } from '../../base/follow.js';
+import { tell } from '../../base/events.js';
+import { changed, follow, onChange } from '../../base/follow.js';
 import { exactly, formatNumber } from '../../base/text.js';
 import { locale, t } from '../../i18n/translate.js';
-import { Ballot } from '../../store/ballot.js';
-import { postAt } from '../../store/posts.js';
+import { Ballot, stateOf } from '../../store/ballot.js';
 import { keepFresh } from '../../store/scheduler.js';
-import { keepNewest } from '../../store/table.js';
 import { me, token } from '../../transport/session.js';
-import { h, icon, say, setText } from '../../widgets/dom.js';
+import { act } from '../../widgets/action.js';
+import { h, icon, setText } from '../../widgets/dom.js';
 
 /** @typedef {import('../../store/ballot.js').Poll} Poll */
 
@@ -16,35 +15,31 @@ const relativeTime = new Intl.RelativeTimeFormat(locale);
 
 const REFRESH_MS = 2_000;
 
-/** @type {Map<string, Ballot>} by index, because edits and scrolling replace a post's elements */
-const ballots = new Map();
-
 /**
- * Keeps a poll or a sheet up to date. A quiet one needs no request of its own, because its post reloads.
+ * Keeps a poll or a sheet up to date while it is active. A quiet one needs no request of its own, because its post reloads.
  *
  * @param {Element} form
- * @param {{index: string, poll: Poll, refresh: () => Promise<void>}} state
- * @param {() => void} draw
+ * @param {import('../../store/ballot.js').PollState} state
  */
-export function followPoll(form, state, draw) {
-  async function reload() {
-    const before = JSON.stringify(state.poll);
-    await state.refresh();
-    draw();
-    return JSON.stringify(state.poll) !== before;
-  }
-  const job = keepFresh(form, reload, { pauseMs: REFRESH_MS, after: 'nothing' });
-  onChange(
-    form,
-    () => postAt(state.index)?.poll,
-    poll => JSON.stringify(poll) === JSON.stringify(state.poll) || reload().then(job.activate),
-  );
+export function keepResultsFresh(form, state) {
+  const isFinal = () => (state.poll.sheet ? state.poll.sheet.isFinal : state.poll.ended);
+  const job = keepFresh(form, () => (isFinal() ? undefined : state.reload()), {
+    pauseMs: REFRESH_MS,
+    after: 'nothing',
+  });
+  onChange(form, () => state.poll, job.activate);
 }
 
-/** @param {Ballot} ballot */
-function endText({ poll, isGone }) {
-  if (isGone || poll.ended) {
-    return isGone ? t('The poll is no longer available.') : t('The poll has ended.');
+/** Creates the controls that every option has. @param {Poll} poll @param {number} position */
+export const optionControls = ({ multiple }, position) => ({
+  input: h('input', { type: multiple ? 'checkbox' : 'radio', name: 'choice', value: position }),
+  own: h('span', { role: 'img', 'aria-label': t('Your choice'), title: t('Your choice') }, icon('check')),
+});
+
+/** @param {Poll} poll */
+function endText(poll) {
+  if (poll.ended) {
+    return t('The poll has ended.');
   }
   const minutes = Math.round((Date.parse(poll.endTime) - Date.now()) / 60_000);
   const hours = Math.round(minutes / 60);
@@ -53,11 +48,6 @@ function endText({ poll, isGone }) {
   return minutes < 1
     ? t('The poll ends soon.')
     : t('The poll ends {inSomeTime}.', { inSomeTime: relativeTime.format(...left) });
-}
-
-/** @param {Poll} poll */
-function votersText({ voterCount = 0 }) {
-  return t('{count, plural, one {# person has voted.} other {# people have voted.}}', { count: voterCount });
 }
 
 /** @param {Ballot} ballot */
@@ -77,10 +67,7 @@ function hintText({ hasVoted, acceptsVote, poll }) {
  * @param {string} [lang]
  */
 function optionRow(ballot, position, lang) {
-  const { multiple, options } = ballot.poll;
-  const checked = ballot.selected.includes(position);
-  const input = h('input', { type: multiple ? 'checkbox' : 'radio', name: 'choice', value: position, checked });
-  const own = h('span', { role: 'img', 'aria-label': t('Your choice'), title: t('Your choice') }, icon('check'));
+  const { input, own } = optionControls(ballot.poll, position);
   const votes = h('small');
   const percent = h('b');
   const element = h(
@@ -88,7 +75,7 @@ function optionRow(ballot, position, lang) {
     { class: 'poll-option' },
     input,
     own,
-    h('bdi', { lang, translate: 'yes' }, options[position].text),
+    h('bdi', { lang, translate: 'yes' }, ballot.poll.options[position].text),
     h('span', { class: 'poll-result' }, votes, ' ', percent),
   );
   function draw() {
@@ -96,6 +83,7 @@ function optionRow(ballot, position, lang) {
     const isHidden = !ballot.showsResults;
     const { voteCount = 0 } = options[position];
     const share = voterCount && !isHidden ? voteCount / voterCount : 0;
+    input.checked = ballot.selected.includes(position);
     input.hidden = input.disabled = !(ballot.acceptsVote && token());
     own.hidden = !ownChoices.includes(position);
     setText(votes, isHidden ? '' : t('{count, plural, one {# vote} other {# votes}}', { count: voteCount }));
@@ -111,7 +99,7 @@ function optionRow(ballot, position, lang) {
  */
 function votingForm(ballot, language) {
   const rows = ballot.poll.options.map((_, position) => optionRow(ballot, position, language));
-  const button = h('button', { 'data-action': 'vote' });
+  const button = h('button', { 'data-action': 'vote' }, me() ? t('verb|Vote') : t('Sign in to vote'));
   const reveal = h(
     'button',
     { type: 'button', class: 'link', 'data-action': 'show-results', onclick: showResults },
@@ -123,7 +111,6 @@ function votingForm(ballot, language) {
   const withheld = h('small', {}, t('The results are hidden until the end.'));
   const problem = h('b', { class: 'problem' });
   const summary = h('p', { tabindex: '-1' }, problem, ' ', hint, ' ', h('small', {}, voters, ' ', end), ' ', withheld);
-  let isSending = false;
 
   function draw() {
     const hadFocus = form.contains(document.activeElement);
@@ -131,13 +118,16 @@ function votingForm(ballot, language) {
       row.draw();
     }
     button.hidden = !ballot.acceptsVote || Boolean(me() && !token());
-    button.setAttribute('aria-disabled', isSending); // a disabled button would lose the focus
-    setText(button, isSending ? t('Voting…') : me() ? t('verb|Vote') : t('Sign in to vote'));
     const { failure } = ballot;
-    setText(problem, failure && !isSending ? t('Not saved: {message}', { message: failure.message }) : '');
+    setText(problem, failure ? t('Not saved: {message}', { message: failure.message }) : '');
     setText(hint, hintText(ballot));
-    setText(voters, votersText(ballot.poll));
-    setText(end, endText(ballot));
+    setText(
+      voters,
+      t('{count, plural, one {# person has voted.} other {# people have voted.}}', {
+        count: ballot.poll.voterCount ?? 0,
+      }),
+    );
+    setText(end, endText(ballot.poll));
     reveal.hidden = ballot.showsResults || Boolean(ballot.poll.totalsHidden);
     withheld.hidden = !ballot.poll.totalsHidden;
     if (hadFocus && button.hidden && document.activeElement !== summary) {
@@ -146,27 +136,20 @@ function votingForm(ballot, language) {
   }
 
   /** @param {Event} event */
-  async function onsubmit(event) {
+  function onsubmit(event) {
     event.preventDefault();
-    if (!me()) {
-      tell('login', '');
-    } else if (!isSending) {
-      isSending = true;
-      draw();
-      await ballot.vote().catch(error => say(error.message));
-      isSending = false;
-      draw();
-    }
+    act(button, () => (me() ? ballot.vote() : tell('login', '')));
   }
 
   function showResults() {
     ballot.wantsResults = true;
     summary.focus({ preventScroll: true });
-    draw();
+    changed();
   }
 
   function onchange() {
     ballot.selected = rows.flatMap(({ input }, position) => (input.checked ? [position] : []));
+    changed();
   }
 
   const form = h(
@@ -175,9 +158,8 @@ function votingForm(ballot, language) {
     h('fieldset', { 'aria-label': t('Poll') }, ...rows.map(row => row.element)),
     h('div', { class: 'poll-summary' }, summary, button, reveal),
   );
-  followPoll(form, ballot, draw);
-  draw();
-  return form;
+  keepResultsFresh(form, ballot);
+  return follow(form, () => [ballot, ballot.poll, ballot.failure?.message, endText(ballot.poll)], draw);
 }
 
 /**
@@ -188,14 +170,10 @@ function votingForm(ballot, language) {
 export function pollOf(post) {
   const { index, poll, language, inReport } = post;
   if (index && 'endTime' in poll && !inReport) {
-    const ballot = ballots.get(index) ?? new Ballot(index, poll);
-    keepNewest(ballots, index, ballot, 1_000);
-    return votingForm(ballot, language);
+    return votingForm(stateOf(Ballot, index, /** @type {Poll} */ (poll)), language);
   }
   const rows = poll.options.map(option =>
     h('li', { class: 'poll-option', dir: 'auto' }, typeof option === 'string' ? option : option.text),
   );
   return h('ul', { class: 'poll', 'aria-label': t('Poll') }, rows);
 }
-
-hear({ session: () => ballots.clear() });

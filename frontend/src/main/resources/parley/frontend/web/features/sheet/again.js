@@ -11,12 +11,11 @@ const WEEK_MS = 7 * 86_400_000;
  * reader's clock, also across a change to summer time.
  *
  * @param {import('../post/parts.js').Content} post
- * @param {import('../../store/sheet.js').Poll} poll
  */
-export function nextDraft(
-  post,
-  { options, multiple, endTime, sheet: { names, event = {}, endedEarly, severalPeople, waitingList, reminds } },
-) {
+export function nextDraft(post) {
+  /** @type {import('../../store/ballot.js').Poll} */
+  const { options, multiple, endTime } = post.poll;
+  const { names, event = {}, endedEarly, severalPeople, waitingList, reminds } = post.poll.sheet;
   const weeks = Math.max(1, Math.ceil((Date.now() - Date.parse(event.startTime ?? endTime)) / WEEK_MS));
   const later = (/** @type {string | undefined} */ time) =>
     time && new Date(new Date(time).setDate(new Date(time).getDate() + 7 * weeks)).toISOString();

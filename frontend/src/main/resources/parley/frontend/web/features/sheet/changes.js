@@ -2,14 +2,11 @@
 
 import { formatNumber, moment, until } from '../../base/text.js';
 import { t } from '../../i18n/translate.js';
-import { h } from '../../widgets/dom.js';
+import { h, showing } from '../../widgets/dom.js';
 import { handle } from '../../widgets/person.js';
 import { timeText } from './event.js';
 
-/**
- * @typedef {{kind: string, option?: number, revision?: number, by: string, time: string, oldText?: string,
- *   oldPlaces?: number, oldEndTime?: string, oldEvent?: import('./event.js').SheetEvent}} Change
- */
+/** @typedef {Record<string, any>} Change a Sheet.Change of parley.proto */
 
 /** Returns what has changed, and its old value if it had one. @param {Change} change @param {string} option */
 export function describe({ kind, oldText, oldPlaces, oldEndTime, oldEvent = {} }, option) {
@@ -38,29 +35,22 @@ function changeRow(change, options, next) {
   const [what, old] = describe(change, options[change.option ?? 0].text);
   const words = old ? t('{change} (before: {old})', { change: what, old }) : what;
   const time = h('time', { datetime: change.time }, moment(change.time));
-  const isLast = next?.time !== change.time || next.by !== change.by;
+  const isLast = next?.time !== change.time || next?.by !== change.by;
   return h('li', {}, words, ' ', isLast && h('small', {}, handle(change.by), ' · ', time));
 }
 
 /** Shows the changes since the reader's answer, and folds the others. @param {import('../../store/sheet.js').SheetState} state */
 export function changeList(state) {
-  const element = h('div', { class: 'sheet-changes' });
-  let drawn = '';
-  function draw() {
+  const rows = (/** @type {Change[]} */ some) =>
+    h('ul', {}, ...some.map((it, i) => changeRow(it, state.poll.options, some[i + 1])));
+  function select() {
+    /** @type {{changes?: Change[], ownRevision?: number}} */
     const { changes = [], ownRevision = 0 } = state.poll.sheet;
     const news = changes.filter(({ revision = 0 }) => state.held.length && revision > ownRevision);
-    const version = JSON.stringify([changes, news.length]);
-    if (version !== drawn) {
-      drawn = version;
-      const rows = (/** @type {Change[]} */ some) =>
-        h('ul', {}, ...some.map((it, i) => changeRow(it, state.poll.options, some[i + 1])));
-      const others = changes.filter(change => !news.includes(change));
-      const parts = [
-        news.length && h('div', { class: 'sheet-news' }, h('b', {}, t('Changed since your answer')), rows(news)),
-        others.length && h('details', {}, h('summary', {}, t('What has changed')), rows(others)),
-      ];
-      element.replaceChildren(...parts.filter(Boolean));
-    }
+    return { news, others: changes.filter(change => !news.includes(change)) };
   }
-  return { element, draw };
+  return showing(h('div', { class: 'sheet-changes' }), select, ({ news, others }) => [
+    news.length > 0 && h('div', { class: 'sheet-news' }, h('b', {}, t('Changed since your answer')), rows(news)),
+    others.length > 0 && h('details', {}, h('summary', {}, t('What has changed')), rows(others)),
+  ]);
 }

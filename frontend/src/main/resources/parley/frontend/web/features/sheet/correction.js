@@ -14,7 +14,7 @@ import { cleanInput, markProblems, oneLine } from '../poll/input.js';
 import { endField, eventFields } from './event.js';
 import { drawPlaces, placesIn, placesProblem, reminderSwitch } from './fields.js';
 
-/** @param {import('../../store/sheet.js').Poll['options']} options */
+/** @param {import('../../store/ballot.js').Option[]} options */
 export function optionFields(options) {
   const list = h('ol');
   const onclick = () => addRow().focus();
@@ -53,12 +53,14 @@ export function optionFields(options) {
       ({ value }, i) => (Number(value) || Infinity) < (counted[i]?.voteCount ?? 0) && message,
     );
   /** @param {number} count how many options the sheet has by now. New ones follow those of other organizers */
-  const changes = count =>
-    written().flatMap((option, i) => {
+  function changes(count) {
+    const all = written().flatMap((option, i) => {
       const changed = changesOf(option, options[i] ?? {});
       const position = i < options.length ? i : count + i - options.length;
       return Object.keys(changed).length ? [{ position, ...changed }] : [];
     });
+    return all.length ? { options: all } : {};
+  }
   return { element: h('div', { class: 'poll-editor' }, list, h('div', {}, add)), problem, markTaken, changes };
 }
 
@@ -88,14 +90,16 @@ export function correct(state, post) {
       throw refusal(problem);
     }
     const moved = changesOf(event.read(), before.event);
-    const changedOptions = options.changes(replaced.options.length);
+    Object.assign(change, options.changes(replaced.options.length));
+    if (!Object.keys({ ...change, ...moved }).length) {
+      return;
+    }
     try {
       await state.update({
         // Without an end, the host could move it along with the event, although the form shows otherwise.
         endTime: end && 'startTime' in moved ? replaced.endTime : undefined,
         ...change,
         event: Object.keys(moved).length ? { ...replaced.sheet.event, ...moved } : undefined,
-        options: changedOptions.length ? changedOptions : undefined,
         replaces: replaced.sheet.revision ?? 0,
       });
     } catch (/** @type {any} */ error) {

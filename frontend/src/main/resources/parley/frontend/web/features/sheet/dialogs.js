@@ -3,6 +3,7 @@ import { formatNumber, until } from '../../base/text.js';
 import { list, t } from '../../i18n/translate.js';
 import { displayName, introduce } from '../../store/people.js';
 import { hasId } from '../../store/sheet.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask, openDialog } from '../../widgets/dialog.js';
 import { h, icon, say } from '../../widgets/dom.js';
 import { save } from '../../widgets/download.js';
@@ -32,7 +33,7 @@ function people(holders, tool) {
   return h('ul', {}, rows);
 }
 
-/** @param {SheetState} state @param {Answer} answer @param {() => void} onremoved */
+/** @param {SheetState} state @param {Answer} answer @param {() => unknown} onremoved */
 function removeButton(state, answer, onremoved) {
   const title = t('Remove the answer of {name}', { name: displayName(answer.user) });
   const { people = [] } = answer;
@@ -42,13 +43,8 @@ function removeButton(state, answer, onremoved) {
       ? t('This removes the member’s whole answer, for {names}, and notifies the member.', { names })
       : t('This removes all of this person’s choices, and notifies them.');
   const effect = h('p', {}, words);
-  const onclick = async () =>
-    (await ask(title, [effect], t('Remove'), () => state.removeAnswer(answer))) && onremoved();
-  return h(
-    'button',
-    { class: 'quiet', 'data-action': 'remove-answer', title, 'aria-label': title, onclick },
-    icon('remove'),
-  );
+  const remove = async () => (await ask(title, [effect], t('Remove'), () => state.removeAnswer(answer))) && onremoved();
+  return actionButton('remove-answer', icon('remove'), remove, { class: 'quiet', title, 'aria-label': title });
 }
 
 /**
@@ -117,12 +113,12 @@ export async function loadCsv(state) {
   return csvOf(state.poll.options, [...byUser.values()]);
 }
 
-/** Shows who has chosen each option. @param {SheetState} state @param {{maySave: boolean, mayRemove: boolean}} rights */
+/** Shows who has chosen each option. @param {SheetState} state @param {{maySave: boolean, mayRemove: boolean}} rights @returns {Promise<void>} */
 export async function showAnswers(state, rights) {
   // A removal spares an answer that was replaced meanwhile, so only the host knows who remains.
   function reload() {
     dialog.close();
-    showAnswers(state, rights).catch(error => say(error.message));
+    return showAnswers(state, rights);
   }
   const tool = (/** @type {Answer} */ answer) => rights.mayRemove && removeButton(state, answer, reload);
   const names = await pagedNames(state, false, answers =>
@@ -169,9 +165,16 @@ export function endEarly(state) {
   return ask(t('Close answers'), [effect], t('Close answers'), () => state.update({ end: true }));
 }
 
-/** @param {Pick<SheetState, 'update'>} state */
-export function cancel(state) {
+/** @param {Pick<SheetState, 'update'>} state @param {string} [reason] why the page asks */
+export function cancel(state, reason) {
   const effect = t('The post stays, marked as cancelled. Everyone who has answered is notified. It can’t be undone.');
   const send = () => state.update({ cancel: true });
-  return ask(t('Cancel event'), [h('p', {}, effect)], t('Mark as cancelled'), send, 'danger', t('Back'));
+  return ask(
+    t('Cancel event'),
+    [reason && h('p', {}, reason), h('p', {}, effect)],
+    t('Mark as cancelled'),
+    send,
+    'danger',
+    t('Back'),
+  );
 }

@@ -1,4 +1,4 @@
-/** What organizers can do with a date of a series. Each action resolves with whether it has changed anything. */
+/** What organizers can do with a date of a series. */
 import { t } from '../../i18n/translate.js';
 import { call, path, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
@@ -11,7 +11,7 @@ import { eventFields } from './event.js';
 
 /** @typedef {{id: string, number?: number}} SeriesDate */
 /** @typedef {import('./event.js').SheetEvent} SheetEvent */
-/** @typedef {{number?: number, text?: string, event: SheetEvent, options: import('../../store/sheet.js').Poll['options']}} PlannedDate */
+/** @typedef {{number?: number, text?: string, event: SheetEvent, options: import('../../store/ballot.js').Option[]}} PlannedDate */
 
 /** @param {SeriesDate} date */
 const addressOf = ({ id }) => path`/v1/users/${me()}/series/${id}`;
@@ -19,8 +19,14 @@ const addressOf = ({ id }) => path`/v1/users/${me()}/series/${id}`;
 /** @param {SeriesDate} date @param {object} change other fields of an UpdateSeriesRequest */
 export const update = (date, change) => call('PATCH', addressOf(date), { body: { number: date.number, ...change } });
 
-/** @param {SeriesDate} date */
-export const cancelPosted = date => cancel({ update: () => update(date, { skipped: true }) });
+/** @param {SeriesDate} date @param {string} [reason] */
+export const cancelPosted = (date, reason) => cancel({ update: () => update(date, { skipped: true }) }, reason);
+
+/** A date that was posted meanwhile can only be cancelled for good, so that gets a question. @param {SeriesDate} date */
+export const skip = date =>
+  update(date, { skipped: true, ifNotPosted: true }).catch(error =>
+    error.reason === 'STATE_CHANGED' ? cancelPosted(date, t('This date has just been posted.')) : Promise.reject(error),
+  );
 
 /** @param {SeriesDate} date */
 export function end(date) {
@@ -37,7 +43,7 @@ const minutesOf = ({ startTime = '', endTime = startTime }) =>
  *
  * @param {SeriesDate} date if it has begun, the change begins with the next one
  * @param {boolean} following
- * @param {import('../../store/sheet.js').Poll} [posted] the date's sheet, which may differ from the plan
+ * @param {import('../../store/ballot.js').Poll} [posted] the date's sheet, which may differ from the plan
  */
 export async function change(date, following, posted) {
   /** @type {{author: string, revision?: number, dates?: PlannedDate[]}} */
@@ -64,8 +70,8 @@ export async function change(date, following, posted) {
     } else if (!event.start.value) {
       throw wrong('startTime', t('A series needs a start in the future.'));
     }
-    const changes = { ...changesOf(read(), before), options: options.changes(shown.options.length) };
-    if (Object.keys(changes).length === 1 && !changes.options.length) {
+    const changes = { ...changesOf(read(), before), ...options.changes(shown.options.length) };
+    if (!Object.keys(changes).length) {
       return;
     }
     try {
@@ -88,11 +94,6 @@ export async function change(date, following, posted) {
     options.element,
     (following || posted) && h('p', { class: 'muted' }, t('A change notifies everyone who has answered.')),
   ];
-  return ask(
-    following ? t('Change this and all following') : t('Change this date'),
-    fields,
-    t('Save'),
-    send,
-    'primary',
-  );
+  const title = following ? t('Change this and all following') : t('Change this date');
+  return ask(title, fields, t('Save'), send, 'primary');
 }

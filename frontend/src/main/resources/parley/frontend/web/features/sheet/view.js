@@ -1,21 +1,23 @@
 /** Shows the sign-up sheet of a post. Counts change in place, so a refresh keeps the focus and the selection. */
-import { hear, tell } from '../../base/events.js';
+import { tell } from '../../base/events.js';
+import { follow } from '../../base/follow.js';
 import { formatNumber, until } from '../../base/text.js';
 import { list, t } from '../../i18n/translate.js';
-import { outdate } from '../../store/posts.js';
+import { stateOf } from '../../store/ballot.js';
+import { postOf } from '../../store/posts.js';
 import { SheetState } from '../../store/sheet.js';
-import { keepNewest } from '../../store/table.js';
 import { call, path } from '../../transport/call.js';
 import { me, token } from '../../transport/session.js';
-import { h, icon, say, setText } from '../../widgets/dom.js';
+import { act, actionButton } from '../../widgets/action.js';
+import { h, icon, say, setText, showing } from '../../widgets/dom.js';
 import { save } from '../../widgets/download.js';
 import { groupAddress } from '../../widgets/group.js';
-import { actionMenu } from '../../widgets/menu.js';
-import { guard } from '../../widgets/unsaved.js';
+import { actionMenu, menuItem } from '../../widgets/menu.js';
 import { startDraft } from '../compose/composer.js';
-import { followPoll } from '../poll/view.js';
+import { keepResultsFresh, optionControls } from '../poll/view.js';
 import { nextDraft } from './again.js';
-import { answerButtons, confirmGivingUp, isForGood, waitingText } from './buttons.js';
+import { answer, failureText, guardAnswer } from './answer.js';
+import { answerButtons, waitingText } from './buttons.js';
 import { changeList } from './changes.js';
 import { correct } from './correction.js';
 import { cancel, endEarly, remindUnnamed, showAnswers, showUnanswered } from './dialogs.js';
@@ -34,10 +36,6 @@ export const styled = new Promise(resolve => {
   document.head.append(h('link', { rel: 'stylesheet', href, onload: resolve, onerror: resolve }));
 });
 
-/** @type {Map<string, SheetState>} by index, because edits and scrolling replace a post's elements */
-const states = new Map();
-hear({ session: () => states.clear() });
-
 /** The host's own sentence is longer, and in the language of the post. @param {{names: string}} sheet */
 const noticeText = ({ names }) =>
   names === 'AUTHOR'
@@ -50,10 +48,7 @@ const noticeText = ({ names }) =>
 const countText = (count, places) => (places ? t('seats|{count} of {places}', { count, places }) : formatNumber(count));
 
 /** @param {SheetState} state */
-function statusText({ poll, isGone }) {
-  if (isGone) {
-    return t('This post is no longer available.');
-  }
+function statusText({ poll }) {
   const end = poll.ended ? t('Answers are closed.') : t('Open until {time}.', { time: until(poll.endTime) });
   return `${t('{count, plural, one {# answer.} other {# answers.}}', { count: poll.voterCount })} ${poll.sheet.cancelled ? t('Cancelled') : end}`;
 }
@@ -67,31 +62,6 @@ function hintText({ poll, isOpen }) {
   return choices && !poll.sheet.severalPeople ? t('Your answer: {choices}', { choices }) : '';
 }
 
-/**
- * Creates a button that ignores clicks while its action runs.
- *
- * @param {string} action
- * @param {string} label
- * @param {() => Promise<unknown>} act
- * @param {string} [picture] the icon of an item in a menu
- */
-function link(action, label, act, picture = '') {
-  let isRunning = false;
-  async function onclick() {
-    if (!isRunning) {
-      isRunning = true;
-      await act().catch(error => say(error.message));
-      isRunning = false;
-    }
-  }
-  return h(
-    'button',
-    { type: 'button', class: !picture && 'link', 'data-action': action, onclick },
-    picture && icon(picture),
-    label,
-  );
-}
-
 /** @param {string} index */
 async function saveEvent(index) {
   const read = (/** @type {Response} */ response) => response.blob();
@@ -101,26 +71,19 @@ async function saveEvent(index) {
 
 /** @param {SheetState} state */
 function eventCard(state) {
-  const lines = h('div');
-  const mark = h('strong', { class: 'sheet-cancelled' }, icon('block'), t('Cancelled'));
-  const element = h('div', { class: 'sheet-event' }, mark, lines);
-  let drawnRevision = -1;
-  function draw() {
-    const { event, cancelled, revision = 0 } = state.poll.sheet;
-    if (revision !== drawnRevision) {
-      drawnRevision = revision;
-      lines.replaceChildren(...eventLines(event));
-    }
-    mark.hidden = !cancelled;
-    element.hidden = !(event || cancelled);
-  }
-  return { element, draw };
+  return showing(
+    h('div', { class: 'sheet-event' }),
+    () => [state.poll.sheet.event, state.poll.sheet.cancelled],
+    ([event, cancelled]) => [
+      cancelled && h('strong', { class: 'sheet-cancelled' }, icon('block'), t('Cancelled')),
+      event && h('div', {}, eventLines(event)),
+    ],
+  );
 }
 
 /** @param {SheetState} state @param {number} position @param {string} [lang] */
 function optionRow(state, position, lang) {
-  const input = h('input', { type: state.poll.multiple ? 'checkbox' : 'radio', name: 'choice', value: position });
-  const own = h('span', { role: 'img', 'aria-label': t('Your choice'), title: t('Your choice') }, icon('check'));
+  const { input, own } = optionControls(state.poll, position);
   const note = h('small');
   const count = h('b');
   const text = h('bdi', { lang, translate: 'yes' });
@@ -151,93 +114,77 @@ function optionRow(state, position, lang) {
   return { element, input, draw };
 }
 
-/** @param {SheetState} state @param {Post} post @param {() => Promise<void>} withdraw */
+/** @param {SheetState} state @param {() => Post} post @param {() => Promise<unknown>} withdraw */
 function toolRow(state, post, withdraw) {
-  const isAuthor = post.author === me();
+  const { author, group } = post();
+  const isAuthor = author === me();
   const sheet = () => state.poll.sheet;
   // A live post does not name the reader's rights.
   const organizes = () => isAuthor || Boolean(sheet().organizes);
   const managesAnswers = () => isAuthor || Boolean(sheet().managesAnswers);
   const mayChange = () => organizes() && !(sheet().isFinal || sheet().cancelled);
-  const mayWrite = () => mayChange() && !(post.threadClosed || (isAuthor && element.closest('[data-no-replies]')));
+  const mayWrite = () => mayChange() && !(post().threadClosed || (isAuthor && element.closest('[data-no-replies]')));
   const mayRemind = () => mayWrite() && state.isOpen;
-  const mayRemove = () => mayWrite() && managesAnswers();
-  const showNames = () => showAnswers(state, { maySave: managesAnswers(), mayRemove: mayRemove() });
-  const edit = () => correct(state, post);
-  const date = () => /** @type {series.SeriesDate} */ (sheet().series);
-  const changeFollowing = async () => (await series.change(date(), true)) && outdate(state.index);
-  const showDates = async () => tell('open', `${groupAddress(post.group ?? '')}?show=events`);
-  /** @type {[string, string, string, () => Promise<unknown>, () => unknown][]} the action, icon, label, effect and condition */
+  const showNames = () => showAnswers(state, { maySave: managesAnswers(), mayRemove: mayWrite() && managesAnswers() });
+  const date = () => sheet().series;
+  const showDates = () => tell('open', `${groupAddress(group)}?show=events`);
+  const hasTime = () => sheet().event?.startTime && !sheet().cancelled;
+  const hasMembers = () => managesAnswers() && group && !sheet().cancelled;
+  const remindsUnnamed = () => mayRemind() && !managesAnswers();
+  const plans = () => organizes() && date();
+  /** @type {[string, string, string, () => unknown, () => unknown][]} the action, icon, label, effect and condition */
   const tools = [
     ['withdraw-answer', 'close', t('Withdraw answer'), withdraw, () => state.mayWithdraw],
-    [
-      'calendar',
-      'download',
-      t('Add to calendar'),
-      () => saveEvent(state.index),
-      () => sheet().event?.startTime && !sheet().cancelled,
-    ],
-    [
-      'unanswered',
-      'people',
-      t('Who hasn’t answered?'),
-      () => showUnanswered(state, mayRemind()),
-      () => managesAnswers() && post.group && !sheet().cancelled,
-    ],
-    [
-      'remind-unnamed',
-      'bell',
-      t('Send a reminder'),
-      () => remindUnnamed(state),
-      () => mayRemind() && !managesAnswers(),
-    ],
-    ['correct-sheet', 'write', t('Edit sign-up'), edit, mayWrite],
-    ['change-following', 'calendar', t('Change this and all following'), changeFollowing, () => organizes() && date()],
+    ['calendar', 'download', t('Add to calendar'), () => saveEvent(state.index), hasTime],
+    ['unanswered', 'people', t('Who hasn’t answered?'), () => showUnanswered(state, mayRemind()), hasMembers],
+    ['remind-unnamed', 'bell', t('Send a reminder'), () => remindUnnamed(state), remindsUnnamed],
+    ['correct-sheet', 'write', t('Edit sign-up'), () => correct(state, post()), mayWrite],
+    ['change-following', 'calendar', t('Change this and all following'), () => series.change(date(), true), plans],
     ['all-dates', 'list', t('All dates'), showDates, date],
     ['end-sheet', 'lock', t('Close answers'), () => endEarly(state), () => organizes() && state.isOpen],
     ['cancel-sheet', 'block', t('Cancel event'), () => cancel(state), mayChange],
-    ['end-series', 'remove', t('End the series'), () => series.end(date()), () => organizes() && date()],
-    ['use-again', 'boost', t('Use again'), () => startDraft(nextDraft(post, state.poll)), () => organizes() && !date()],
+    ['end-series', 'remove', t('End the series'), () => series.end(date()), plans],
+    ['use-again', 'boost', t('Use again'), () => startDraft(nextDraft(post())), () => organizes() && !date()],
   ];
-  const items = tools.map(([action, picture, label, act]) => link(action, label, act, picture));
-  const names = link('names', t('Show names'), showNames);
+  const items = tools.map(([action, picture, label, work]) =>
+    menuItem(action, picture, label, work, { type: 'button' }),
+  );
+  const names = actionButton('names', t('Show names'), showNames, { type: 'button', class: 'link' });
   const menu = actionMenu(...items);
   // A word tells this menu from that of the post.
   const opener = h('button', { type: 'button', class: 'link', 'data-menu': true, 'aria-expanded': 'false' });
   menu.firstChild?.replaceWith(opener);
   const element = h('div', { class: 'sheet-tools' }, names, menu);
+  const offered = () =>
+    tools.map(([action, , , , isOffered]) => Boolean((token() || action === 'calendar') && isOffered()));
   function draw() {
-    tools.forEach(([action, , , , isOffered], i) => {
-      items[i].hidden = state.isGone || !((token() || action === 'calendar') && isOffered());
+    offered().forEach((isOffered, i) => {
+      items[i].hidden = !isOffered;
     });
     const seesNames = token() && (managesAnswers() || sheet().names === 'READERS');
-    names.hidden = state.isGone || !(seesNames && state.poll.voterCount);
+    names.hidden = !(seesNames && state.poll.voterCount);
     menu.hidden = items.every(item => item.hidden);
     setText(opener, organizes() ? t('Organize') : t('More'));
   }
-  return { element, draw };
+  return { element, offered, draw };
 }
 
-/** @param {SheetState} state @param {Post} post */
+/** @param {SheetState} state @param {() => Post} post */
 function answerForm(state, post) {
-  const card = eventCard(state);
-  const changes = changeList(state);
   /** @type {ReturnType<typeof optionRow>[]} */
   const rows = [];
   const options = h('fieldset', {}, h('legend', {}, noticeText(state.poll.sheet)));
-  /** @param {number[]} choices */
-  function sendFromTool(choices) {
+  /** @param {() => import('../../store/sheet.js').Person[]} plan */
+  function sendFromTool(plan) {
     footer.before(saveBar);
-    return send(choices);
+    return answer(state, plan);
   }
-  const tools = toolRow(state, post, () => sendFromTool([]));
-  const people = state.poll.sheet.severalPeople && token() ? answerButtons(state) : undefined;
-  const confirm = link('confirm-answer', t('Confirm answer'), () =>
-    people ? state.answerFor(state.people) : sendFromTool(state.held),
-  );
-  confirm.className = 'primary';
+  const tools = toolRow(state, post, () => sendFromTool(() => []));
+  const buttons = state.poll.sheet.severalPeople && token() ? answerButtons(state) : undefined;
+  const sendAgain = () => sendFromTool(() => state.people);
+  const confirm = actionButton('confirm-answer', t('Confirm answer'), sendAgain, { type: 'button', class: 'primary' });
   const outdated = h('div', { class: 'sheet-outdated' }, h('b', {}, t('You answered before this change.')), confirm);
-  const button = h('button', { 'data-action': 'answer-sheet' });
+  const button = h('button', { 'data-action': 'answer-sheet' }, me() ? t('Save answer') : t('Sign in to answer'));
   const hint = h('span');
   const status = h('small');
   const summary = h('p', { tabindex: '-1' }, hint, ' ', status);
@@ -246,15 +193,14 @@ function answerForm(state, post) {
   const saveBar = h('div', { class: 'sheet-save' }, unsaved);
   /** Arrow keys pass through options that the reader does not mean, so they do not answer. */
   let isBrowsing = false;
-  /** Whether a tap is being sent. It needs no button, unless it fails. */
-  let isTapped = false;
 
   /** The bar stands below the reader's last choice, because the end of a long sheet is off the screen. */
   function drawSaveBar() {
     const { failure, isChanged } = state;
-    saveBar.hidden = isTapped || !(failure || isChanged);
+    // A tap needs no button, unless it fails.
+    saveBar.hidden = Boolean(buttons) || (state.isSending && !state.poll.multiple) || !(failure || isChanged);
     unsaved.classList.toggle('problem', Boolean(failure));
-    setText(unsaved, failure ? t('Not saved: {message}', { message: failure.message }) : t('Not saved yet'));
+    setText(unsaved, failureText(state) || t('Not saved yet'));
     const parent = isChanged ? saveBar : footer;
     if (button.parentNode !== parent) {
       parent.append(button);
@@ -264,42 +210,30 @@ function answerForm(state, post) {
   function draw() {
     const focused = document.activeElement;
     while (rows.length < state.poll.options.length) {
-      const row = optionRow(state, rows.length, post.language);
+      const row = optionRow(state, rows.length, post().language);
       rows.push(row);
       options.append(row.element);
     }
     outdated.hidden = !state.poll.sheet.ownAnswerOutdated || state.poll.sheet.cancelled || state.isChanged;
     confirm.hidden = outdated.hidden || !state.mayWithdraw;
-    for (const part of [card, changes, ...rows, tools]) {
+    for (const part of [...rows, tools]) {
       part.draw();
     }
-    people?.draw();
     drawSaveBar();
     button.hidden = Boolean(me() && !token()) || (!state.isChanged && Boolean(me() || !state.isOpen));
     button.classList.toggle('primary', state.isChanged);
-    button.setAttribute('aria-disabled', state.isSending); // a disabled button would lose the focus
-    setText(button, state.isSending ? t('Saving…') : me() ? t('Save answer') : t('Sign in to answer'));
-    setText(hint, isTapped ? t('Saving…') : hintText(state));
+    setText(hint, hintText(state));
     setText(status, statusText(state));
     if (form.contains(focused) && (focused !== document.activeElement || focused?.matches('[hidden], :disabled'))) {
       summary.focus({ preventScroll: true });
     }
   }
 
-  /** @param {number[]} choices */
-  async function send(choices) {
-    const dropped = state.held.filter(position => !choices.includes(position));
-    if (state.isSending) {
-      return;
-    }
-    if (isForGood(state, dropped) && !(await confirmGivingUp(state))) {
-      discard();
-    } else {
-      const warn = (/** @type {Event} */ event) => event.preventDefault();
-      addEventListener('beforeunload', warn);
-      await state.answer(choices).catch(error => say(error.message));
-      removeEventListener('beforeunload', warn);
-    }
+  function send() {
+    const choices = state.selected;
+    // She waits only for an option that she has seen as full.
+    const mayWait = choices.some(position => state.isFull(position) && !state.held.includes(position));
+    act(button, () => answer(state, () => [{ choices, mayWait }]));
   }
 
   /** @param {Event} event */
@@ -308,22 +242,19 @@ function answerForm(state, post) {
     if (!me()) {
       tell('login', '');
     } else if (state.isChanged) {
-      send(state.selected);
+      send();
     } else {
       say(hintText(state) || t('Choose an option first.'));
     }
   }
 
   /** @param {Event} event */
-  async function onchange({ target }) {
-    if (!(state.isSending || isTapped)) {
+  function onchange({ target }) {
+    if (!state.isSending) {
       state.selected = rows.flatMap(({ input }, position) => (input.checked ? [position] : []));
       rows.find(({ input }) => input === target)?.element.after(saveBar);
       if (!(state.poll.multiple || isBrowsing) && state.isChanged) {
-        isTapped = true;
-        await send(state.selected);
-        isTapped = false;
-        return draw();
+        send();
       }
     }
     draw();
@@ -335,25 +266,19 @@ function answerForm(state, post) {
   const form = h(
     'form',
     { class: 'poll sign-up-sheet', onsubmit, onchange, onkeydown, onpointerdown },
-    card.element,
-    changes.element,
+    eventCard(state),
+    changeList(state),
     options,
-    people?.element,
+    buttons,
     outdated,
     footer,
     tools.element,
   );
-  form.classList.toggle('several-people', Boolean(people));
-  function discard() {
-    state.selected = state.held;
-    draw();
-  }
-  guard(form, () => state.isChanged && !state.isSending, discard);
-  draw();
+  form.classList.toggle('several-people', Boolean(buttons));
+  follow(form, () => [state.poll, state.selected, state.isSending, failureText(state), tools.offered()], draw);
   rows[state.isChanged ? (state.selected.at(-1) ?? state.held[0]) : rows.length - 1].element.after(saveBar);
-  state.onchange = draw;
-  followPoll(form, state, draw);
-  return form;
+  keepResultsFresh(form, state);
+  return guardAnswer(form, state);
 }
 
 /** @param {{options: (string | {text: string, places?: number})[], sheet: import('./fields.js').NewSheet}} poll */
@@ -372,7 +297,5 @@ export function sheetOf(post) {
   if (!post.index || post.inReport) {
     return preview(post.poll);
   }
-  const state = states.get(post.index) ?? new SheetState(post.index, post.poll);
-  keepNewest(states, post.index, state, 1_000);
-  return answerForm(state, post);
+  return answerForm(stateOf(SheetState, post.index, post.poll), () => postOf(/** @type {any} */ (post)));
 }

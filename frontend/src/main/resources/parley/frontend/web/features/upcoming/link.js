@@ -7,29 +7,33 @@ import { changed, observe } from '../../base/follow.js';
 import { remember } from '../../base/storage.js';
 import { access, community } from '../../store/community.js';
 import { postOf } from '../../store/posts.js';
-import { call, path } from '../../transport/call.js';
+import { call, knownAt, path, tick } from '../../transport/call.js';
 import { me, token } from '../../transport/session.js';
 
 const FRESH_MS = 5 * 60_000;
 
 let askedMs = 0;
-/** Counts news, so that a slow response cannot replace a later one. */
-let version = 0;
+/** A slow response cannot replace what was known later. */
+let notedAt = 0;
+
+/** @type {{index?: string, group?: string}} the last new sheet that belongs in Upcoming */
+export let newestSheet = {};
 
 /** @param {boolean} hasEntries */
-export function noteUpcoming(hasEntries) {
-  version++;
-  askedMs = Date.now();
-  remember('hasUpcoming', hasEntries || null);
-  changed();
+export function noteUpcoming(hasEntries, at = tick()) {
+  if (at > notedAt) {
+    notedAt = at;
+    askedMs = Date.now();
+    remember('hasUpcoming', hasEntries || null);
+    changed();
+  }
 }
 
 function refresh() {
   if (token() && community.standing && access() === 'reader' && Date.now() - askedMs >= FRESH_MS) {
-    const asked = ++version;
     askedMs = Date.now();
     call('GET', path`/v1/users/${me()}/upcoming?any=true`).then(
-      ({ entries = [] }) => asked === version && noteUpcoming(entries.length > 0),
+      page => noteUpcoming(Boolean(page.entries?.length), knownAt(page)),
       expire, // the page's header shows connection problems
     );
   }
@@ -41,7 +45,8 @@ function expire() {
 
 /** @param {Record<string, any>} [post] */
 function onPost(post) {
-  if (post?.poll?.sheet && (post.group || post.author === me())) {
+  if (post?.poll?.sheet && !post.boost && (post.group || post.author === me())) {
+    newestSheet = { index: post.index, group: post.group };
     noteUpcoming(true);
   }
 }
@@ -52,7 +57,7 @@ hear({
   live: ({ detail }) => (detail.groupsChanged ? expire() : onPost(detail.post)),
   posted: ({ detail }) => onPost(postOf(detail)),
   session: () => {
-    version++;
+    notedAt = tick();
     expire();
   },
 });

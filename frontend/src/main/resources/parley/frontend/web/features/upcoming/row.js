@@ -1,63 +1,61 @@
 /** Shows one entry of Upcoming, or of a group's events. A date that is not posted yet is smaller. */
 import { formatNumber, until } from '../../base/text.js';
 import { t } from '../../i18n/translate.js';
+import { stateOf } from '../../store/ballot.js';
 import { groupNamed, titleOf } from '../../store/groups.js';
+import { polls } from '../../store/posts.js';
+import { SheetState } from '../../store/sheet.js';
 import { path } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
-import { h, icon, say } from '../../widgets/dom.js';
+import { h, icon, showing } from '../../widgets/dom.js';
 import { actionMenu, menuItem } from '../../widgets/menu.js';
+import { answerButtons } from '../sheet/buttons.js';
 import { eventLines, timeText } from '../sheet/event.js';
 import { importSheet } from '../sheet/register.js';
 
-/**
- * @typedef {object} Entry
- * @property {string} [index]
- * @property {string} author
- * @property {string} endTime
- * @property {string} [group]
- * @property {string} [title]
- * @property {import('../sheet/event.js').SheetEvent} [event]
- * @property {boolean} [ended]
- * @property {boolean} [cancelled]
- * @property {boolean} [ownAnswerOutdated]
- * @property {string[]} [ownChoices]
- * @property {boolean} [waits]
- * @property {import('../../store/sheet.js').Poll} [poll]
- * @property {import('../sheet/series.js').SeriesDate} [series]
- * @property {string} [publishTime]
- * @property {boolean} [organizes]
- */
+/** @typedef {import('../../store/ballot.js').Poll} Poll */
+/** @typedef {Record<string, any>} Entry a ListUpcomingResponse.Entry of parley.proto, without what its sheet says */
 
-/** @typedef {{inGroup: boolean, onchange: () => unknown, buttons?: HTMLElement}} Context */
+/** A sheet with more options is answered on its post. */
+const BUTTONS_MAX = 6;
 
 /** @param {Entry} entry */
 export const keyOf = ({ index, series }) => (series ? `${series.id}.${series.number ?? 0}` : String(index));
 
-/** @param {Entry} entry @param {boolean} hasButtons whether they show the answer */
-function statusLines(
-  { author, cancelled, ended, endTime, event, ownAnswerOutdated, ownChoices = [], waits },
-  hasButtons,
-) {
+/** Returns all that a {@link row} does not follow by itself. @param {Entry} entry @returns {Entry} */
+export function outlineOf(entry) {
+  const poll = polls.get(entry.index);
+  const { event, cancelled } = poll?.sheet ?? entry;
+  const hasButtons = poll && !(poll.multiple || poll.ended || cancelled) && poll.options.length <= BUTTONS_MAX;
+  return { ...entry, event, cancelled, hasButtons };
+}
+
+/** @param {Entry} entry @param {SheetState} state */
+function statusLines({ author, hasButtons }, { poll, held, people }) {
+  const { cancelled, event, ownAnswerOutdated } = poll.sheet;
   if (cancelled) {
     return h('p', { class: 'problem' }, h('strong', {}, t('event|Cancelled')));
-  } else if (ownChoices.length) {
-    const answer = t('Your answer: {choices}', { choices: ownChoices.join(' · ') });
+  } else if (held.length) {
+    const answer = t('Your answer: {choices}', {
+      choices: held.map(position => poll.options[position].text).join(' · '),
+    });
+    const waits = people.some(({ waiting }) => waiting?.length);
     return [
       !hasButtons && h('p', {}, icon(waits ? 'clock' : 'check'), answer, waits && ` · ${t('Waiting list')}`),
       ownAnswerOutdated && h('p', { class: 'caution' }, t('Changed since you answered')),
     ];
-  } else if (ended) {
+  } else if (poll.ended) {
     return h('p', { class: 'muted' }, t('Closed for answers'));
   }
-  const time = until(endTime);
+  const time = until(poll.endTime);
   const words =
     author === me() || hasButtons
       ? t('Open until {time}', { time })
       : t('Not answered yet. Open until {time}', { time });
-  return !(hasButtons && endTime === event?.startTime) && h('p', { class: 'muted' }, words);
+  return !(hasButtons && poll.endTime === event?.startTime) && h('p', { class: 'muted' }, words);
 }
 
-/** @param {import('../../store/sheet.js').Poll} poll */
+/** @param {Poll} poll */
 function counts({ options }) {
   const parts = options.map(({ text, voteCount = 0, waitingCount: count }) =>
     h(
@@ -72,27 +70,23 @@ function counts({ options }) {
   return h('p', { class: 'counts' }, parts);
 }
 
-/** @param {Entry} entry @param {() => unknown} onchange */
-function seriesMenu({ index, series: date, organizes, cancelled, publishTime, poll, event }, onchange) {
+/** @param {Entry} entry @param {SheetState} [state] that of a posted date */
+function seriesMenu({ series: date, organizes, cancelled, publishTime, event }, state) {
   if (!(date && organizes && Date.parse(event?.startTime ?? '') > Date.now())) {
     return undefined;
   }
-  const isPosted = Number(index) > 0;
-  /** @param {string} action @param {string} picture @param {string} label @param {(series: typeof import('../sheet/series.js')) => Promise<unknown>} act */
-  const item = (action, picture, label, act) =>
-    menuItem(action, picture, label, () =>
-      importSheet()
-        .then(module => act(module.series))
-        .then(onchange, error => say(error.message)),
-    );
+  const isPosted = Boolean(state);
+  /** @param {string} action @param {string} picture @param {string} label @param {(series: typeof import('../sheet/series.js')) => Promise<unknown>} work */
+  const item = (action, picture, label, work) =>
+    menuItem(action, picture, label, async () => work((await importSheet()).series));
   const skip = isPosted
     ? item('skip-date', 'block', t('Cancel event'), it => it.cancelPosted(date))
-    : item('skip-date', 'block', t('Skip this date'), it => it.update(date, { skipped: true }));
+    : item('skip-date', 'block', t('Skip this date'), it => it.skip(date));
   return actionMenu(
     isPosted || publishTime
       ? null
       : item('resume-series', 'play', t('Resume the series'), it => it.update(date, { resume: true })),
-    cancelled ? null : item('change-date', 'write', t('Change this date'), it => it.change(date, false, poll)),
+    cancelled ? null : item('change-date', 'write', t('Change this date'), it => it.change(date, false, state?.poll)),
     item('change-following', 'calendar', t('Change this and all following'), it => it.change(date, true)),
     cancelled ? null : skip,
     cancelled && !isPosted
@@ -118,24 +112,25 @@ function laterLines({ title, event = {}, cancelled, publishTime }, audience) {
   ];
 }
 
-/** @param {Entry} entry @param {Context} context */
-export function row(entry, { inGroup, onchange, buttons }) {
-  const { index, author, group, title, event, poll, organizes, cancelled } = entry;
+/** @param {Entry} entry from {@link outlineOf} @param {boolean} inGroup */
+export function row(entry, inGroup) {
+  const { index, author, group, title, event, organizes, cancelled } = entry;
   const audience = !inGroup && (group ? titleOf(groupNamed(group)) : author);
-  const menu = seriesMenu(entry, onchange);
   const look = { 'data-upcoming': keyOf(entry), tabindex: '-1' };
-  if (!Number(index)) {
-    return h('article', { class: 'upcoming later', ...look }, laterLines(entry, audience), menu);
+  const poll = /** @type {Poll | undefined} */ (polls.get(index));
+  if (!poll) {
+    return h('article', { class: 'upcoming later', ...look }, laterLines(entry, audience), seriesMenu(entry));
   }
+  const state = stateOf(SheetState, index, poll);
+  const status = () => [inGroup && organizes && !cancelled && counts(state.poll), statusLines(entry, state)];
   return h(
     'article',
     { class: 'upcoming', ...look },
     h('h2', {}, h('a', { href: path`/@${author}/${index}`, dir: 'auto' }, title || t('sheet|Sign-up'))),
-    menu,
+    seriesMenu(entry, state),
     eventLines(event),
     audience && h('p', {}, icon(group ? 'people' : 'you'), h('bdi', {}, audience)),
-    inGroup && organizes && poll && !cancelled && counts(poll),
-    statusLines(entry, Boolean(buttons)),
-    buttons,
+    showing(h('div', { class: 'sheet-status' }), () => state.poll, status),
+    entry.hasButtons && answerButtons(state),
   );
 }
