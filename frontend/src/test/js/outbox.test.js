@@ -175,3 +175,77 @@ test('an unsent message leaves the browser when its author signs out', async () 
   await browser.assertSilent();
   assert.doesNotMatch(JSON.stringify(browser.stored), /confidential/);
 });
+
+test('offline posts from two tabs go in the order of posting', async () => {
+  const { browser, outbox: a } = await open();
+  const { outbox: b } = await open(browser);
+  for (const [at, outbox] of [a, a, b, a].entries()) {
+    outbox.send({ text: `${at + 1}` });
+    await browser.advance(0);
+  }
+  await browser.advance(100_000);
+  assert.deepEqual([...new Set(browser.requests.map(request => request.body?.text ?? '1'))], ['1']);
+  const sent = [];
+  for (let request = browser.requests.splice(0).at(-1); request; request = browser.requests.pop()) {
+    sent.push(request.body?.text ?? []);
+    await request.answer(request.body ? postOf(request) : {});
+    await browser.advance(1);
+  }
+  assert.deepEqual(sent.flat(), ['1', '2', '3', '4']);
+});
+
+/** Lets a message wait until the session has expired. */
+async function expire() {
+  const page = await open();
+  page.outbox.sendMessage(TALK, { text: 'confidential' });
+  const first = page.browser.take();
+  await first.fail();
+  page.session.expireSession();
+  await page.browser.assertSilent(30_000);
+  return { ...page, first };
+}
+
+test('a message outlasts an expired session and a reload, and is sent when its author is back', async () => {
+  const { browser, tab, first } = await expire();
+  await tab.close();
+  const { outbox, session } = await open(browser);
+  assert.equal(outbox.unsentMessages().length, 0);
+  session.setSession('ann', 'fresh');
+  const second = browser.take();
+  assert.deepEqual([second.key, second.headers.Authorization], [first.key, 'Bearer fresh']);
+});
+
+test('it leaves the browser when another member signs in', async () => {
+  const { browser, session } = await expire();
+  session.setSession('bob', 'other');
+  assert.doesNotMatch(JSON.stringify(browser.stored), /confidential/);
+  session.setSession('ann', 'fresh');
+  await browser.assertSilent();
+});
+
+test('it leaves the browser after a week', async () => {
+  for (const days of [6, 8]) {
+    const { browser, tab } = await expire();
+    await tab.close();
+    browser.clock.setSystemTime(browser.clock.now + days * 86_400_000);
+    await open(browser);
+    assert.equal(JSON.stringify(browser.stored).includes('confidential'), days === 6);
+  }
+});
+
+test('the unsent posts and messages of release 1.5 are sent in their order', async () => {
+  const browser = new Browser();
+  const names = ['private.ann outbox k0', 'outbox.k1', 'private.ann group-post k2'];
+  [TALK, {}, { group: 'choir' }].forEach((audience, at) => {
+    const request = { text: 'hello' };
+    const entry = { ...audience, ...request, request, key: `k${at}`, name: at === 1 ? undefined : names[at] };
+    const state = { author: 'ann', time: at, state: 'sending', tab: 'old', lease: 0, attempts: 0 };
+    browser.stored[`parley.${names[at]}`] = JSON.stringify({ ...entry, ...state });
+  });
+  await open(browser);
+  for (const address of ['/v1/users/ann/messages', '/v1/users/ann/posts', '/v1/groups/choir/posts']) {
+    const request = browser.take();
+    assert.equal(request.url.pathname, address);
+    await request.answer(postOf(request));
+  }
+});

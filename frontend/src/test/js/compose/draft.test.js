@@ -10,8 +10,7 @@ const PLACES = {
   'a group': ({ composer }) => composer({ group: 'choir' }),
   Home: ({ composer }) => composer(),
   'a reply': ({ composer }) => composer({ answered: { index: '7', author: 'ann' } }),
-  'a conversation': ({ messageForm }) =>
-    messageForm({ talk: '3', destination: () => ({ talk: '3', people: ['ben'] }) }),
+  'a conversation': ({ messageForm }) => messageForm({ audience: () => ({ talk: '3', people: ['ben'] }) }),
 };
 
 /** Opens a tab with a form for a place. @param {object} [original] the page that is reloaded or duplicated */
@@ -131,7 +130,7 @@ test('what the first tab adds after a second one has taken its text stays', asyn
   assert.equal((await first.reload()).text(), `${LONG} Bring a torch.`);
 });
 
-test('the drafts of release 1.4 open, and leave all tabs when they are sent', async () => {
+test('the drafts of releases 1.4 and 1.5 open, and leave all tabs when they are sent', async () => {
   for (const [place, key, stored] of [
     ['Home', 'draft.ann', LONG],
     ['Home', 'draft.ann', { text: LONG, warning: 'Camp', pictures: [], sensitive: false }],
@@ -139,6 +138,9 @@ test('the drafts of release 1.4 open, and leave all tabs when they are sent', as
     ['a reply', 'draft.ann 7', LONG],
     ['a group', 'private.ann group-draft.choir', { text: LONG, pictures: [], group: 'choir' }],
     ['a conversation', 'private.ann draft 3', { text: LONG }],
+    ['Home', 'private.ann followers-draft', { text: LONG, followersOf: 'ann', id: '5-1', revision: 3 }],
+    ['a reply', 'private.ann group-draft 7', { text: LONG, group: 'choir', id: '5-1', revision: 3 }],
+    ['Home', 'private.ann spare-draft 5-1', { place: 'draft.ann', content: { text: LONG, id: '5-1', revision: 3 } }],
   ]) {
     const browser = new Browser();
     choseEverybody(browser);
@@ -195,4 +197,24 @@ test('a reload gets a question if the browser refuses to store the draft', async
   page.tab.window.localStorage = undefined;
   await page.write(LONG);
   assert.equal(await page.warns(), true);
+});
+
+test('the audience that release 1.5 has kept for the next post stays chosen', async () => {
+  const browser = new Browser();
+  browser.stored['parley.private.ann group-draft'] = '{"group":"choir"}';
+  const { form } = await open(browser, PLACES.Home);
+  assert.equal(form.querySelector('[data-audience]').dataset.audience, 'choir');
+});
+
+test('the browser keeps 200 drafts, and drops those of other members first', async () => {
+  const browser = new Browser();
+  for (let id = 0; id < 200; id++) {
+    const key = `parley.drafts.${id === 50 ? 'bob' : 'ann'} ${id}`;
+    browser.stored[key] = JSON.stringify({ id, revision: 1, time: id, place: `reply ${id}`, text: 'old' });
+  }
+  const has = key => `parley.drafts.${key}` in browser.stored;
+  await (await open(browser, inGroup)).write(LONG);
+  assert.deepEqual([has('bob 50'), has('ann 0')], [false, true]);
+  await (await open(browser, PLACES.Home)).write(OTHER);
+  assert.deepEqual([has('ann 0'), has('ann 1')], [false, true]);
 });

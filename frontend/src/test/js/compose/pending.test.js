@@ -5,6 +5,8 @@ import { completeDom } from '../forms.js';
 
 const file = (name, type) => ({ name, type, size: 1_000, slice: () => ({}) });
 const VIDEO = file('trip.mov', 'video/quicktime');
+const LETTER = file('letter.pdf', '');
+const UPLOADED = { id: '7', name: 'letter.pdf' };
 const clip = state => ({ id: '7', name: 'abc', clip: { state } });
 
 /** Opens a tab with the tray. `uploads` collects its XMLHttpRequests. */
@@ -130,12 +132,12 @@ test('a draft shows the name and the percentage of its clip, and warns before th
 for (const [options, address] of [
   [{ group: 'choir' }, '/v1/groups/choir/posts'],
   [{ answered: { index: '3', author: 'bob', followersOf: 'bob' } }, '/v1/users/ann/followers-posts'],
-  [{ talk: '5', destination: () => ({ talk: '5', people: ['bob'], after: 5 }) }, '/v1/users/ann/messages'],
+  [{ audience: () => ({ talk: '5', people: ['bob'], after: 5 }) }, '/v1/users/ann/messages'],
   [{}, '/v1/users/ann/posts'],
 ]) {
   async function converting() {
     const page = await open();
-    const form = options.talk
+    const form = options.audience
       ? (await page.tab.load('features/message/form.js')).messageForm(options)
       : page.composer(options);
     const upload = await page.fill(form);
@@ -170,9 +172,20 @@ test('Cancel returns to the draft, whose upload continues and can be posted agai
   assert.deepEqual([body.text, body.pictures.length], ['Our trip', 1]);
 });
 
-test('Cancel stops a post even if its author keeps a newer draft', async () => {
-  const { document, tray, upload, act, type, composer, finishConversion } = await post();
+test('Cancel keeps a newer draft beside the post', async () => {
+  const { browser, tab, tray, act, type, composer } = await post();
   type(composer(), 'Newer');
+  await browser.advance(1);
+  await act('cancel-pending');
+  const { storedDrafts } = await tab.load('drafts/records.js');
+  assert.deepEqual([tray.textContent, ...storedDrafts().map(draft => draft.text)], ['', 'Our trip', 'Newer']);
+});
+
+test('Cancel stops a post even if its author keeps a newer draft whose file is uploading', async () => {
+  const { document, tray, upload, act, type, fill, composer, finishConversion } = await post();
+  const newer = composer();
+  await fill(newer);
+  type(newer, 'Newer');
   await act('cancel-pending');
   document.querySelector('dialog').close('');
   await upload.end(clip('WAITING'));
@@ -193,7 +206,7 @@ test('another tab shows a pending post, does not send it, and can cancel it', as
   assert.deepEqual([lines(await run(1_000)), upload.isAborted], [[], true]);
 });
 
-test('a pending post delays no other', async () => {
+test('a post that waits for its clip delays no other', async () => {
   const { write, type, submit, browser } = await post();
   const form = write();
   type(form, 'Quick');
@@ -230,9 +243,9 @@ test('a failed conversion sends nothing, and its reason survives a reload', asyn
 
 for (const [attached, uploaded, field] of [
   [VIDEO, clip('WAITING'), 'pictures'],
-  [file('letter.pdf', ''), { id: '7', name: 'letter.pdf' }, 'documents'],
+  [LETTER, UPLOADED, 'documents'],
 ]) {
-  test(`after a lost connection, Try again uploads ${attached.name} and sends the post`, async () => {
+  test(`after its host has stopped responding, Try again uploads ${attached.name} and sends the post`, async () => {
     const { tray, upload, uploads, act, run, finishConversion } = await post(attached);
     await upload.end(null, 0);
     assert.match(tray.textContent, /not posted.*stopped responding/);
@@ -240,6 +253,48 @@ for (const [attached, uploaded, field] of [
     assert.deepEqual(lines(await run(3_000)), []);
     await uploads.pop().end(uploaded);
     assert.equal((await finishConversion())[0].body[field][0].id, '7');
+  });
+}
+
+test('an offline post with a file goes on by itself, before the post that followed it', async () => {
+  const { browser, tray, write, type, submit, run, uploads } = await open();
+  for (const text of ['first', 'second']) {
+    const form = write();
+    type(form, text);
+    form.attach(text === 'first' ? [LETTER] : []);
+    await submit(form);
+  }
+  await browser.advance(120_000);
+  assert.ok(browser.requests.every(request => request.method === 'GET'));
+  assert.match(tray.textContent, /waiting for connection/);
+  await run(0);
+  await run(8_000);
+  await uploads.pop().end(UPLOADED);
+  const first = browser.take();
+  await first.answer({ ...first.body, author: 'ann', index: '8' });
+  assert.deepEqual([first.body.text, (await run(0))[0].body.text], ['first', 'second']);
+});
+
+test('an upload that breaks because the device goes offline is repeated', async () => {
+  const { tab, upload, uploads, run } = await post(LETTER);
+  tab.window.navigator.onLine = false;
+  await upload.end(null, 0);
+  await run(1_000);
+  await uploads.pop().end(UPLOADED);
+  assert.deepEqual(lines(await run(0)), POSTED);
+});
+
+for (const next of ['ann', 'bob']) {
+  test(`after an expired session, an upload continues only for its author: ${next}`, async () => {
+    const { upload, uploads, run, expireSession, setSession } = await post(LETTER);
+    expireSession();
+    await upload.end({}, 401);
+    await run(60_000);
+    assert.equal(uploads.length, 0);
+    setSession(next, 'fresh');
+    await run(2_000);
+    await uploads.pop()?.end(UPLOADED);
+    assert.deepEqual(lines(await run(0)), next === 'ann' ? POSTED : []);
   });
 }
 
@@ -288,6 +343,15 @@ async function saveEdit() {
   await page.submit(form);
   return { ...page, article };
 }
+
+test('an edit that changes nothing sends nothing', async () => {
+  const { tab, document, submit, run } = await open();
+  const { h } = await tab.load('widgets/dom.js');
+  const menu = h('div', { class: 'reactions' }, h('div', { class: 'action-menu' }, h('button')));
+  const article = document.body.appendChild(h('article', {}, h('div', { class: 'content' }), menu));
+  await submit((await tab.load('features/compose/editor.js')).edit(article, { author: 'ann', index: '3', text: 'Hi' }));
+  assert.deepEqual([lines(await run(0)), article.querySelector('form')], [[], null]);
+});
 
 test('removing the clip for which an edit waits saves nothing', async () => {
   const { act, finishConversion } = await saveEdit();

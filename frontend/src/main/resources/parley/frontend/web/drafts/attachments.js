@@ -7,7 +7,7 @@ import { onDemand } from '../transport/modules.js';
 import { h, icon, say, setText } from '../widgets/dom.js';
 import { image } from '../widgets/pictures.js';
 import { DocumentUploads, isDocument } from './document-uploads.js';
-import { isClip, isExpired, NEEDED_ELSEWHERE, readPicture, uploadPicture } from './picture-upload.js';
+import { isClip, isExpired, NEEDED_ELSEWHERE, readPicture, uploadPicture, uploadWhenPossible } from './picture-upload.js';
 
 const importClipUpload = onDemand(() => import('./clip-upload.js'));
 
@@ -168,8 +168,8 @@ export class Attachments {
       say(t('An edit can’t add documents. Add them to a reply instead.'));
     }
     const files = all.filter(file => !isDocument(file));
-    const room = this.#hasClip ? 0 : PICTURES_MAX - this.#items.length;
-    if (files.length && this.#hasClip) {
+    const room = this.hasClip ? 0 : PICTURES_MAX - this.#items.length;
+    if (files.length && this.hasClip) {
       this.refusal.textContent = explain('CLIP_MISPLACED', {});
     } else if (files.length > room) {
       say(
@@ -186,7 +186,7 @@ export class Attachments {
     this.#changed();
   }
 
-  get #hasClip() {
+  get hasClip() {
     return this.#items.some(item => item.isClip);
   }
 
@@ -194,7 +194,7 @@ export class Attachments {
   #takeClips(files) {
     const clips = files.filter(isClip);
     const { clipLimits } = community;
-    if (clips.length && this.#hasClip && this.#items[0].problem) {
+    if (clips.length && this.hasClip && this.#items[0].problem) {
       this.#remove(this.#items[0]);
     }
     const fits = clipLimits && clips.length > 0 && !this.#items.length;
@@ -282,7 +282,7 @@ export class Attachments {
         item.element.querySelector('.preview').replaceWith(item.read.preview);
       }
       const progress = part => this.#drawProgress(item, part);
-      item.picture = await uploadPicture(item.read, { progress, signal: item.upload.signal });
+      item.picture = await uploadPicture(item.read, { progress, signal: item.upload.signal, transfer: uploadWhenPossible });
       item.picture.time = Date.now();
       if (item.picture.animated || item.read.isStill) {
         // The browser's preview is the first picture of the animation. People see another one.
@@ -361,7 +361,7 @@ export class Attachments {
           count: silent,
         })
       : '';
-    this.#sensitiveLabel.textContent = this.#hasClip
+    this.#sensitiveLabel.textContent = this.hasClip
       ? t('Hide it until people ask for it')
       : t('Hide the pictures until people ask for them');
     this.#picturePart.hidden = !this.#items.length;

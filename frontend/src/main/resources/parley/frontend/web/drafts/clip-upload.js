@@ -3,9 +3,8 @@ import { t } from '../i18n/translate.js';
 import { community } from '../store/community.js';
 import { call, path, Refused } from '../transport/call.js';
 import { me, token } from '../transport/session.js';
-import { upload } from '../transport/upload.js';
 import { h } from '../widgets/dom.js';
-import { NEEDED_ELSEWHERE } from './picture-upload.js';
+import { NEEDED_ELSEWHERE, uploadWhenPossible } from './picture-upload.js';
 
 /** @typedef {{id: string, clip: {state: string, ahead?: number}}} Upload a Picture of parley.proto */
 /** @typedef {{signal: AbortSignal, report: (status: string, part?: number) => void}} Observer */
@@ -60,7 +59,7 @@ export async function uploadClip(file, { signal, report }) {
   await check(file);
   const body = file.slice(0, file.size, 'application/octet-stream'); // the device may not know the type
   const progress = (/** @type {number} */ part) => report(t('Uploading…'), part);
-  return upload(path`/v1/users/${me()}/clips`, body, { progress, signal });
+  return uploadWhenPossible(path`/v1/users/${me()}/clips`, body, { progress, signal });
 }
 
 /** @param {Upload} pending */

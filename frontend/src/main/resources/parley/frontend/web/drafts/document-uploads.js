@@ -2,10 +2,9 @@
 import { locale, rich, t } from '../i18n/translate.js';
 import { path, query } from '../transport/call.js';
 import { me, token } from '../transport/session.js';
-import { upload } from '../transport/upload.js';
 import { documentLabel, formatSize } from '../widgets/documents.js';
 import { h, icon, say } from '../widgets/dom.js';
-import { FILE_BYTES_MAX, isExpired } from './picture-upload.js';
+import { FILE_BYTES_MAX, isExpired, uploadWhenPossible } from './picture-upload.js';
 
 /** @typedef {import('../widgets/documents.js').FileInfo} FileInfo */
 /** @typedef {FileInfo & {id: string, time: number}} Uploaded */
@@ -167,7 +166,7 @@ export class DocumentUploads {
       const address = path`/v1/users/${me()}/documents` + query({ name: file.name });
       const progress = (/** @type {number} */ part) => item.progress.setAttribute('value', `${part}`);
       const body = file.slice(0, file.size, 'application/octet-stream'); // the device may not know the type
-      await upload(address, body, { progress, signal: item.controller.signal }).then(
+      await uploadWhenPossible(address, body, { progress, signal: item.controller.signal }).then(
         uploaded => {
           item.uploaded = { ...uploaded, time: Date.now() };
           say(rich('{name} was uploaded.', { name: file.name }), true);

@@ -1,24 +1,26 @@
 /**
- * The draft that this tab shows for one place, such as a group, a reply or a conversation. Tabs never destroy each
- * other's texts:
+ * The draft that this tab shows for one place, such as a group, a reply or a conversation. A place can have several
+ * drafts, and its form offers the newest. Tabs never destroy each other's texts:
  *
- * - The place's slot has the draft that was changed last. Earlier releases know only the slot. A draft that is pushed out
- *   of it becomes a spare, which a form shows when the slot is empty.
  * - A tab that changes a draft which it has only loaded makes a copy with a new id. The copy replaces the original.
- * - A tab stores a draft that it has written again if it disappears without being sent. For a reload, it has a copy in
- *   its session storage.
+ * - A tab stores a draft that it has written again if it disappears without being sent or discarded. For a reload, it has
+ *   a copy in its session storage.
  */
 import { hear } from '../base/events.js';
-import { keys, onElsewhere, recall } from '../base/storage.js';
+import { changed } from '../base/follow.js';
+import { onElsewhere, recall } from '../base/storage.js';
+import { keeper, me } from '../transport/session.js';
 import { Attachments } from './attachments.js';
 import { PRIVATE, privateKey, rememberOwn } from './private.js';
+import { audienceKey, HOME, isEmpty, placeFor, removeDraft, storeDraft, storedDrafts, trimDrafts } from './records.js';
 
-/** @typedef {Record<string, any>} Content a draft's fields. Those of earlier releases have no `id` and `revision` */
-/** @typedef {{name: string, read: () => Content, write: (content: Content) => void}} Slot */
+/** @typedef {import('./records.js').Content} Content */
 
-const FIELDS =
-  'text warning pictures sensitive documents poll quoteOf announce group followersOf replyPolicy quotePolicy';
-const SPARES_MAX = 100;
+const AUDIENCE = ['group', 'followersOf'];
+const FIELDS = [
+  ...'text warning pictures sensitive documents poll quoteOf announce replyPolicy quotePolicy'.split(' '),
+  ...['replyTo', 'replyToAuthor', 'talk', 'people', ...AUDIENCE],
+];
 const SENT_MAX = 100;
 const ORIGINALS_MAX = 5;
 /** A text is a later version of an original if it has this share of the original's words. */
@@ -26,17 +28,12 @@ const KEPT_WORDS_MIN = 0.75;
 
 /** @param {Content} written @returns {Content} its fields that a draft keeps, without empty ones */
 function contentOf(written) {
-  const isSet = (/** @type {string} */ name) => written[name] && written[name].length !== 0;
-  const names = FIELDS.split(' ').filter(name => isSet(name) || (name === 'text' && written.text === ''));
-  return pick(written, names);
+  const isSet = (/** @type {string} */ name) => written[name] && (written[name].length !== 0 || name === 'people');
+  return { text: '', ...pick(written, FIELDS.filter(isSet)) };
 }
 
 /** @param {Content} object @param {string[]} names */
 const pick = (object, names) => Object.fromEntries(names.map(name => [name, object[name]]));
-
-/** Returns whether a draft has at most an audience and options. @param {Content} content */
-export const isEmpty = ({ text, warning, pictures, documents, poll, quoteOf }) =>
-  !(text || warning || pictures?.length || documents?.length || poll || quoteOf);
 
 /** Returns what belongs to the pictures and documents of a draft or post. @param {Content} content */
 export const filesIn = ({ pictures, sensitive, documents }) => ({ pictures, sensitive, documents });
@@ -44,11 +41,8 @@ export const filesIn = ({ pictures, sensitive, documents }) => ({ pictures, sens
 /** @param {Content} a @param {Content} b */
 const hasSameContent = (a, b) => JSON.stringify(contentOf(a)) === JSON.stringify(contentOf(b));
 
-/** @param {Content} a @param {Content} b */
-const isSameDraft = (a, b) => a.id === b.id && Boolean(a.id || hasSameContent(a, b));
-
 /** Returns whether `a` is `b` or an earlier revision of it. @param {Content} a @param {Content} b */
-const isUpTo = (a, b) => isSameDraft(a, b) && (!a.id || a.revision <= b.revision);
+const isUpTo = (a, b) => a.id === b.id && a.revision <= b.revision;
 
 /** @param {Content} later @param {Content} original */
 function isLaterVersion(later, original) {
@@ -58,17 +52,30 @@ function isLaterVersion(later, original) {
   return words.length > 0 && words.filter(word => kept.has(word)).length >= KEPT_WORDS_MIN * words.length;
 }
 
-/** Ids sort by age. */
 const newId = () => `${Date.now()}-${crypto.getRandomValues(new Uint32Array(1))[0]}`;
+
+/** Returns the ids and revisions of the last drafts that were sent or discarded. @returns {Content[]} */
+const endedDrafts = () => recall(privateKey('sent')) ?? [];
+
+/** Ends drafts in all tabs. @param {Content[]} ended */
+export function endDrafts(ended) {
+  const marks = ended.filter(each => each.id).map(each => pick(each, ['id', 'revision']));
+  rememberOwn(privateKey('sent'), [...endedDrafts(), ...marks].slice(-SENT_MAX));
+  for (const stored of storedDrafts().filter(stored => marks.some(mark => isUpTo(stored, mark)))) {
+    removeDraft(me(), stored);
+    draftIn(stored.place).leave(marks);
+  }
+  changed();
+}
+
+/** @type {Map<string, Draft>} by place */
+const drafts = new Map();
 
 export class Draft {
   /** Their upload continues in any form that shows them, and also in none. */
   attachments = Object.assign(new Attachments(), filesIn({}));
 
-  #slot;
-  #sparePrefix = privateKey('spare-draft ');
-  #sentKey = privateKey('sent');
-  #copyKey;
+  #author = me();
   /** @type {Content} */
   #content = {};
   /** Whether this tab has written the content, also before a reload. */
@@ -78,10 +85,9 @@ export class Draft {
   /** @type {Content[]} the drafts from which the content was copied */
   #originals = [];
 
-  /** @param {Slot} slot */
-  constructor(slot) {
-    this.#slot = slot;
-    this.#copyKey = privateKey(`own-draft ${slot.name}`);
+  /** @param {string} place */
+  constructor(place) {
+    this.place = place;
     const copy = recall(this.#copyKey, 'sessionStorage');
     if (copy) {
       this.#show(copy.content);
@@ -90,13 +96,21 @@ export class Draft {
     }
   }
 
+  get #copyKey() {
+    return privateKey(`written ${this.place}`, this.#author);
+  }
+
   /** Returns the content for a form. If this tab has none, it takes the newest that is stored. */
   open() {
     this.#reconcile();
-    if (isEmpty(this.#content) && !this.attachments.count) {
-      this.#show(this.#stored()[0] ?? this.#slot.read());
+    if (this.isEmpty) {
+      this.#show(this.#stored()[0] ?? ((this.place === HOME && recall(audienceKey(this.#author))) || {}));
     }
     return this.#content;
+  }
+
+  get isEmpty() {
+    return isEmpty(this.#content) && !this.attachments.count;
   }
 
   /** Whether the browser has refused to store the content. */
@@ -108,7 +122,9 @@ export class Draft {
   write(written) {
     const before = this.#content;
     const content = contentOf(written);
-    if (!isEmpty(content) && hasSameContent(content, before)) {
+    if (content.people && placeFor(content) !== this.place) {
+      this.#moveTo(placeFor(content));
+    } else if (!isEmpty(content) && hasSameContent(content, before)) {
       return;
     }
     this.#isOwn = !isEmpty(content);
@@ -122,76 +138,79 @@ export class Draft {
       this.#originals = [...this.#originals, ...(before.id ? [original] : [])].slice(-ORIGINALS_MAX);
     }
     this.#hasOwnId = this.#isOwn;
-    this.#content = content;
-    this.#store(stored => isUpTo(stored, before));
+    this.#content = Object.assign(content, { place: this.place, time: Date.now() });
+    // Other tabs never miss a draft in between.
+    const isStored = !this.#isOwn || storeDraft(this.#author, content);
+    if (content.id !== before.id) {
+      if (isStored && storedDrafts(this.#author).some(stored => isUpTo(stored, before))) {
+        removeDraft(this.#author, before);
+      }
+      trimDrafts();
+      changed();
+    }
+    if (this.place === HOME) {
+      rememberOwn(audienceKey(this.#author), pick(content, AUDIENCE));
+    }
+    this.#keepCopy();
   }
 
-  /** Ends the draft in all tabs, because it was sent. @param {Content} [next] the audience that stays chosen */
-  markSent(next = {}) {
+  /** Shows other content in the form. The present draft stays stored. @param {Content} content */
+  select(content) {
+    this.#show(content, true);
+    this.#keepCopy();
+    this.drawForm();
+  }
+
+  /** Returns whether the form shows this draft. @param {Content} record */
+  shows(record) {
+    return this.#content.id === record.id;
+  }
+
+  /** Empties the form, and ends its draft in all tabs, because it was sent. */
+  markSent() {
     const sent = this.#content;
     const twins = this.#stored().filter(stored => hasSameContent(stored, sent));
-    this.#end([sent, ...twins, ...this.#originals.filter(original => isLaterVersion(sent, original))], next);
+    const originals = this.#originals.filter(original => isLaterVersion(sent, original));
+    this.#clear();
+    endDrafts([sent, ...twins, ...originals]);
   }
 
-  /** Ends all drafts for this place, in all tabs. */
-  drop() {
-    this.#end([this.#content, ...this.#stored()], {});
+  /** Empties the form if it shows one of these drafts. @param {Content[]} ended */
+  leave(ended) {
+    if (ended.some(each => isUpTo(this.#content, each))) {
+      this.#clear();
+    }
   }
 
   /** Updates the draft and its form after another tab has changed the storage. */
   follow() {
     if (this.#reconcile()) {
-      /** @type {any} */ (this.attachments.element.closest('form'))?.refresh(this.#content);
+      this.drawForm();
     }
   }
 
-  /** @param {Content[]} ended @param {Content} next */
-  #end(ended, next) {
-    const marks = ended.filter(each => each.id).map(each => pick(each, ['id', 'revision']));
-    rememberOwn(this.#sentKey, [...this.#sent(), ...marks].slice(-SENT_MAX));
-    this.#content = contentOf(next);
-    this.#isOwn = this.#hasOwnId = false;
-    this.#originals = [];
-    this.#store(stored => ended.some(each => isUpTo(stored, each)));
+  /** The audience stays, so that the next post is not public by surprise. */
+  #clear() {
+    Object.assign(this.attachments, filesIn({}));
+    this.select(pick(this.#content, AUDIENCE));
   }
 
-  /** @returns {Content[]} */
-  #sent() {
-    return recall(this.#sentKey) ?? [];
+  /** Shows the content in the form that has the draft's files. */
+  drawForm() {
+    /** @type {any} */ (this.attachments.element.closest('form'))?.refresh(this.#content);
   }
 
-  /** @returns {{key: string, content: Content}[]} newest first */
-  #spares() {
-    return keys(this.#sparePrefix)
-      .sort()
-      .reverse()
-      .map(key => ({ key, ...recall(key) }))
-      .filter(spare => spare.place === this.#slot.name);
+  /** Follows the writer's change of a new conversation's recipients. @param {string} place */
+  #moveTo(place) {
+    rememberOwn(this.#copyKey, null, 'sessionStorage');
+    drafts.delete(this.place);
+    drafts.set(place, this);
+    this.place = place;
+    this.#hasOwnId = false; // a tab that shows the old id also shows the old recipients
   }
 
-  /** Returns the place's drafts, beginning with that of the slot. */
   #stored() {
-    return [this.#slot.read(), ...this.#spares().map(spare => spare.content)].filter(each => !isEmpty(each));
-  }
-
-  /** @param {Content} content */
-  #keepAsSpare(content) {
-    const id = content.id ?? newId();
-    return rememberOwn(this.#sparePrefix + id, { place: this.#slot.name, content: { revision: 1, ...content, id } });
-  }
-
-  /** Writes the content. Other tabs never miss a draft in between. @param {(stored: Content) => boolean} isReplaced */
-  #store(isReplaced) {
-    const inSlot = this.#slot.read();
-    const isFree = isEmpty(inSlot) || isReplaced(inSlot);
-    if (isFree || (this.#isOwn && this.#keepAsSpare(inSlot))) {
-      this.#slot.write(this.#content);
-    }
-    const replaced = this.#spares().filter(spare => isReplaced(spare.content));
-    for (const key of [...replaced.map(spare => spare.key), ...keys(this.#sparePrefix).sort().slice(0, -SPARES_MAX)]) {
-      rememberOwn(key, null);
-    }
-    this.#keepCopy();
+    return storedDrafts(this.#author).filter(stored => stored.place === this.place);
   }
 
   #keepCopy() {
@@ -202,26 +221,25 @@ export class Draft {
   /** Compares the content with the storage, and returns whether it has changed. */
   #reconcile() {
     const held = this.#content;
-    if (isEmpty(held) || this.attachments.isUploading) {
+    if (isEmpty(held) || this.attachments.isUploading || this.#author !== me()) {
       return false;
     }
     const stored = this.#stored().find(each => isUpTo(held, each));
-    const wasSent = this.#sent().some(mark => isUpTo(held, mark));
-    if (stored && stored.revision === held.revision && !wasSent) {
+    const hasEnded = endedDrafts().some(mark => isUpTo(held, mark));
+    if (stored && stored.revision === held.revision && !hasEnded) {
       return false;
-    } else if (!stored && this.#isOwn && !wasSent) {
-      this.#keepAsSpare(held);
+    } else if (!stored && this.#isOwn && !hasEnded) {
+      storeDraft(this.#author, held);
       return false;
     }
-    // The audience stays, so that the next post is not public by surprise.
-    this.#show(stored && stored.revision !== held.revision ? stored : pick(held, ['group', 'followersOf']));
+    this.#show(stored && stored.revision !== held.revision ? stored : pick(held, AUDIENCE));
     this.#keepCopy();
     return true;
   }
 
   /** Takes content that this page has not written. @param {Content} content */
-  #show(content) {
-    if (!hasSameContent(filesIn(content), filesIn(this.#content))) {
+  #show(content, hasOtherFiles = !hasSameContent(filesIn(content), filesIn(this.#content))) {
+    if (hasOtherFiles) {
       this.attachments.leaveToOtherTab();
       Object.assign(this.attachments, filesIn(content));
     }
@@ -231,13 +249,10 @@ export class Draft {
   }
 }
 
-/** @type {Map<string, Draft>} by the name of the slot */
-const drafts = new Map();
-
-/** Returns this tab's draft for a place. @param {Slot} slot */
-export function draftIn(slot) {
-  const draft = drafts.get(slot.name) ?? new Draft(slot);
-  drafts.set(slot.name, draft);
+/** Returns this tab's draft for a place. @param {string} place */
+export function draftIn(place) {
+  const draft = drafts.get(place) ?? new Draft(place);
+  drafts.set(place, draft);
   return draft;
 }
 
@@ -245,9 +260,19 @@ function followAll() {
   for (const draft of drafts.values()) {
     draft.follow();
   }
+  changed();
 }
 
-hear({ session: () => drafts.clear() }); // pictures must not outlast the audience of their draft
-onElsewhere('draft.', followAll);
+let holder = keeper();
+
+hear({
+  session() {
+    if (holder !== keeper()) {
+      holder = keeper();
+      drafts.clear(); // pictures must not outlast the audience of their draft
+    }
+  },
+});
+onElsewhere('drafts.', followAll);
 onElsewhere(PRIVATE, followAll);
 addEventListener('pageshow', followAll); // a page in the cache for the Back button gets no events

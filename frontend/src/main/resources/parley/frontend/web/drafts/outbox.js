@@ -4,17 +4,19 @@
  * Each post has one key for all attempts. The cluster recognizes it, so a second attempt has no effect. A wish says
  * whether the reader likes, boosts or bookmarks a post. Only the last wish counts, and replaces earlier ones.
  *
- * A message is kept like a post, but it is private: it leaves the browser when its author signs out. So does a post for a
- * group or for followers.
+ * A message is kept like a post, but under a private key (`private.js`). So is a post for a group or for followers.
  *
- * An entry whose files are not ready is `pending`. It delays no other entry, and `drafts/pending.js` releases it.
+ * An entry whose files are not ready is `pending`, and `pending.js` releases it. It keeps its place in the queue while
+ * pictures or documents upload. A clip may take many minutes, so it delays no other entry.
  *
- * A tab sends its own posts, in order. If a tab is gone, another one sends the rest:
+ * All tabs share one queue, in the order of posting. Only its first entry is sent, by the tab that has reserved it:
  *
- * 1. Tab A writes posts 1 and 2, and reserves them for 40 s. It sends post 1, and is closed before the answer.
- * 2. Tab B finds the reservation ended, and takes over both posts. It sends post 1 again, with the same key.
- * 3. The cluster has post 1 already, and returns it. Then tab B sends post 2.
+ * 1. Tab A writes post 1, and reserves it for 40 s. Tab B writes post 2, which waits.
+ * 2. Tab A sends post 1, and is closed before the answer.
+ * 3. Tab B finds the reservation ended. It sends post 1 again, with the same key.
+ * 4. The cluster has post 1 already, and returns it. Then tab B sends post 2.
  */
+import { isFault, reportFault } from '../base/async.js';
 import { hear, tell } from '../base/events.js';
 import { changed } from '../base/follow.js';
 import { keys, onElsewhere, recall, remember } from '../base/storage.js';
@@ -23,27 +25,25 @@ import { learnNew, learnReaction } from '../store/posts.js';
 import { beginRound } from '../store/scheduler.js';
 import { call, path, query } from '../transport/call.js';
 import { isCut } from '../transport/hosts.js';
-import { me } from '../transport/session.js';
+import { keeper, me } from '../transport/session.js';
 import { isOnScreen, say } from '../widgets/dom.js';
 import { isForeign, PRIVATE, privateKey } from './private.js';
+import { isPrivate } from './records.js';
 
 const LEASE_MS = 40_000;
 const SETTLED_MS = 2_000;
 const FORGOTTEN_MS = 60_000; // after this time, the cluster may have forgotten our key, because it has seen too many others
 const TAB = newKey();
 
-const namesPrivateEntry = key => / (outbox|group-post|followers-post) /.test(key);
-
-/** Returns whether a post is for a group or for followers. */
-export const isLimited = post => Boolean(post.group || post.followersOf);
+const namesEntry = key => /^(outbox\.|wish\.|private\.\S+ (outbox|group-post|followers-post) )/.test(key);
 
 /**
  * All entries, by the name under which they are stored. Posts are `outbox.KEY`, wishes are `wish.USER REACTION INDEX`,
  * messages are `private.USER outbox KEY`, and limited posts are `private.USER group-post KEY` or `… followers-post KEY`.
- * A tab of the previous release publishes what it takes for a post, so each new kind of entry needs a name that it ignores.
  */
 const entries = new Map(
-  [...keys('outbox.'), ...keys('wish.'), ...keys(PRIVATE).filter(namesPrivateEntry)]
+  keys('')
+    .filter(namesEntry)
     .map(key => [key, recall(key)])
     .filter(([, entry]) => entry),
 );
@@ -60,38 +60,43 @@ const nameOf = entry =>
 const isMessage = entry => Boolean(entry.people);
 const wishName = (reaction, index, author = me()) => `wish.${author} ${reaction} ${index}`;
 
+/** Returns what the cluster has not confirmed, oldest first. */
 const waiting = (author = me()) =>
   [...entries.values()]
     .filter(entry => entry.author === author && entry.state !== 'safe')
     .sort((a, b) => a.time - b.time);
 
-/** Returns the posts that the cluster has not confirmed, oldest first. Their `state` is pending, sending or refused. */
-export const unsent = author => waiting(author).filter(entry => !entry.reaction && !isMessage(entry));
+/** Returns the unconfirmed posts and messages, oldest first. Their `state` is pending, sending or refused. @param {string} [author] */
+export const allUnsent = author => waiting(author).filter(entry => !entry.reaction);
 
-function keep(entry, change) {
+/** Returns the posts among them. @param {string} [author] */
+export const unsent = author => allUnsent(author).filter(entry => !isMessage(entry));
+
+/** Returns whether an entry may go to a host now. Another tab or a sign-out may change that between two attempts. */
+const isDue = entry => entry.author === me() && entries.get(nameOf(entry))?.state === 'sending';
+
+/** Stores a change of an entry. @param {object} entry @param {object} [change] */
+export function amend(entry, change) {
   Object.assign(entry, change);
   if (!isForeign(nameOf(entry))) {
     entries.set(nameOf(entry), entry);
     remember(nameOf(entry), entry);
   }
-}
-
-function forget(entry) {
-  entries.delete(nameOf(entry));
-  remember(nameOf(entry), null);
-}
-
-/** Drops a post or message that was refused, or that the reader takes back. */
-export function discard(entry) {
-  forget(entry);
   changed();
 }
 
-/** Keeps an author's unsent posts from being sent at the next sign-in, and returns them. The author can edit them. */
+/** Removes an entry that is confirmed, or that the reader takes back. */
+export function discard(entry) {
+  entries.delete(nameOf(entry));
+  remember(nameOf(entry), null);
+  changed();
+}
+
+/** Keeps an author's unsent posts and messages from being sent at the next sign-in, and returns those for everyone. */
 export function holdBack(author, problem) {
-  const posts = unsent(author);
-  posts.forEach(entry => keep(entry, isPending(entry) ? { isHeld: true } : { state: 'refused', problem }));
-  return posts;
+  const posts = allUnsent(author);
+  posts.forEach(entry => amend(entry, isPending(entry) ? { isHeld: true } : { state: 'refused', problem }));
+  return posts.filter(entry => !isPrivate(entry));
 }
 
 /**
@@ -99,27 +104,27 @@ export function holdBack(author, problem) {
  *
  * @param post the fields of a CreatePostRequest. Only the page needs `replyToAuthor`, and the rest of each file.
  *     With `group`, only that group gets it, and with `followersOf` only that user's followers
- * @param {string[]} [fileNames] one for each file, if some are not ready. The post is then pending
+ * @param {{fileNames: string[], keepsPlace: boolean}} [wait] present if a file is not ready. The post is then pending
  * @returns {string} the key of the entry
  */
-export function send(post, fileNames) {
+export function send(post, wait) {
   const key = newKey();
-  const name = isLimited(post) ? privateKey(`${post.group ? 'group' : 'followers'}-post ${key}`) : undefined;
-  enqueue({ ...post, request: requestOf(post), key, name, fileNames });
+  const name = isPrivate(post) ? privateKey(`${post.group ? 'group' : 'followers'}-post ${key}`) : undefined;
+  enqueue({ ...post, ...wait, request: requestOf(post), key, name });
   return key;
 }
 
-function enqueue(entry) {
-  keep({
+/** The time orders the queue, so it grows even if the clock stands still or is set back. */
+function enqueue(entry, time = Math.max(Date.now(), ...allUnsent().map(other => other.time + 1))) {
+  amend({
     ...entry,
     author: me(),
-    time: Date.now(),
+    time,
     state: entry.fileNames ? 'pending' : 'sending',
     tab: TAB,
     lease: Date.now() + LEASE_MS,
     attempts: 0,
   });
-  changed();
   if (isCut() && !entry.fileNames) {
     say(
       isMessage(entry)
@@ -147,9 +152,8 @@ function announce(post) {
 }
 
 function confirm(entry, post) {
-  keep(entry, { state: 'safe', post: { ...post, state: 'safe' } });
+  amend(entry, { state: 'safe', post: { ...post, state: 'safe' } });
   announce(entry.post);
-  changed();
   say(t('Posted'));
   setTimeout(() => discard(entry), SETTLED_MS); // other tabs learn of it meanwhile
 }
@@ -172,17 +176,16 @@ export function recognize(posts) {
 }
 
 async function sendPost(entry) {
-  // Each of these may change between two attempts.
-  const isWanted = () => entry.author === me() && entry.state === 'sending' && entries.has(nameOf(entry));
+  const isWanted = () => isDue(entry);
   const address = entry.group ? path`/v1/groups/${entry.group}/posts` : path`/v1/users/${entry.author}/posts`;
   if (entry.attempts && Date.now() - entry.time > FORGOTTEN_MS) {
-    const { posts = [] } = await call('GET', address + query({ pageSize: 200 }));
+    const { posts = [] } = await call('GET', address + query({ pageSize: 200 }), { isWanted });
     recognize(posts);
-    if (entry.state === 'safe') {
+    if (!isWanted()) {
       return;
     }
   }
-  keep(entry, { attempts: entry.attempts + 1 });
+  amend(entry, { attempts: entry.attempts + 1 });
   const request = { ...(entry.request ?? olderRequestOf(entry)), authorTime: new Date(entry.time).toISOString() };
   const target = entry.followersOf ? path`/v1/users/${entry.author}/followers-posts` : address;
   const post = await call('POST', target, {
@@ -191,7 +194,7 @@ async function sendPost(entry) {
     inBackground: true,
     isWanted,
   });
-  if (entry.state !== 'safe') {
+  if ((entries.get(nameOf(entry)) ?? entry).state !== 'safe') {
     confirm(entry, post);
   }
 }
@@ -202,27 +205,26 @@ async function sendPost(entry) {
 export const unsentMessages = () => waiting().filter(isMessage);
 
 /**
- * Sends a message now, or as soon as a host can be reached. Without a talk, the event `begun` then names its talk.
+ * Sends a message now, or as soon as a host can be reached.
  *
  * @param to the `people`. In a talk also its id as `talk`, and the index of its newest known message as `after`
  * @param message the other fields of a SendMessageRequest
- * @param {string[]} [fileNames] as for {@link send}
+ * @param {object} [wait] as for {@link send}
  * @returns {string} the key of the entry
  */
-export function sendMessage(to, message, fileNames) {
+export function sendMessage(to, message, wait) {
   const key = newKey();
   const request = { ...requestOf(message), ...(to.talk ? { talk: to.talk } : { people: to.people }) };
-  enqueue({ ...message, ...to, request, key, name: privateKey(`outbox ${key}`), fileNames });
+  enqueue({ ...message, ...to, ...wait, request, key, name: privateKey(`outbox ${key}`) });
   return key;
 }
 
 function confirmMessage(entry, message) {
-  forget(entry);
+  discard(entry);
   // The next message may have the same text. This one must not pass for it.
   unsentMessages()
     .filter(other => other.talk === message.talk)
-    .forEach(other => keep(other, { after: Math.max(other.after, Number(message.index)) }));
-  changed();
+    .forEach(other => amend(other, { after: Math.max(other.after, Number(message.index)) }));
 }
 
 const gistOf = ({ text, warning = '', pictures = [], documents = [] }) =>
@@ -244,7 +246,7 @@ function recognizeMessage(message) {
 
 async function sendKeptMessage(entry) {
   const { author, talk } = entry;
-  const isWanted = () => entries.has(entry.name); // its author may sign out between two attempts
+  const isWanted = () => isDue(entry);
   if (talk && entry.attempts && Date.now() - entry.time > FORGOTTEN_MS) {
     const range = { pageSize: 200, 'range.after': entry.after, 'range.oldest': true };
     const { messages } = await call('GET', path`/v1/users/${author}/talks/${talk}` + query(range), { isWanted });
@@ -253,7 +255,7 @@ async function sendKeptMessage(entry) {
       return;
     }
   }
-  keep(entry, { attempts: entry.attempts + 1 });
+  amend(entry, { attempts: entry.attempts + 1 });
   const message = await call('POST', path`/v1/users/${author}/messages`, {
     body: entry.request,
     key: entry.key,
@@ -261,17 +263,13 @@ async function sendKeptMessage(entry) {
     inBackground: true,
     isWanted,
   });
+  confirmMessage(entry, message);
   if (author === me()) {
-    confirmMessage(entry, message);
-    tell('message', message);
     if (!talk) {
-      tell('begun', message.talk);
+      say(t('Message sent'));
     }
+    tell('message', message);
   }
-}
-
-function dropForeign() {
-  [...entries.keys()].filter(isForeign).forEach(key => entries.delete(key));
 }
 
 // ------------------------------------------------------------ entries that wait for their files
@@ -279,14 +277,8 @@ function dropForeign() {
 /** @param {{state: string}} entry */
 export const isPending = entry => entry.state === 'pending';
 
-/** Returns the pending posts and messages, oldest first. @returns {import('./pending.js').Entry[]} */
-export const pending = () => waiting().filter(isPending);
-
-/** Stores a change of a pending entry. @param {object} entry @param {object} change */
-export function amend(entry, change) {
-  keep(entry, change);
-  changed();
-}
+/** Returns the pending posts and messages, oldest first. @param {string} [author] @returns {import('./pending.js').Entry[]} */
+export const pending = author => waiting(author).filter(isPending);
 
 /** Reserves an entry for this tab, unless another has it, and returns whether it did. @param {object} entry */
 export function reserve(entry) {
@@ -295,7 +287,7 @@ export function reserve(entry) {
     return false;
   }
   if (entry.lease < now + LEASE_MS / 2) {
-    keep(entry, { tab: TAB, lease: now + LEASE_MS });
+    amend(entry, { tab: TAB, lease: now + LEASE_MS });
   }
   return true;
 }
@@ -307,7 +299,8 @@ export function reserve(entry) {
  * @param {{pictures: object[], documents?: object[]}} files
  */
 export function release(entry, files) {
-  enqueue({ ...entry, ...files, request: { ...entry.request, ...requestOf(files) }, fileNames: undefined });
+  const request = { ...entry.request, ...requestOf(files) };
+  enqueue({ ...entry, ...files, request, fileNames: undefined }, entry.keepsPlace ? entry.time : undefined);
 }
 
 // ------------------------------------------------------------ wishes
@@ -320,120 +313,118 @@ export function wish(reaction, index, on) {
   const before = entries.get(wishName(reaction, index));
   const { tab, lease } = before?.state === 'sending' ? before : { tab: TAB, lease: Date.now() + LEASE_MS };
   // Another tab may be sending the previous wish. That tab must send this one, too, so that they stay in order.
-  keep({ reaction, index, on, author: me(), time: Date.now(), state: 'sending', tab, lease });
-  changed();
+  amend({ reaction, index, on, author: me(), time: Date.now(), state: 'sending', tab, lease });
   pump();
 }
 
 async function sendWish(entry) {
   const { author, reaction, index, on } = entry;
-  await call(on ? 'PUT' : 'DELETE', path`/v1/users/${author}/reactions/${reaction}/${index}`, { inBackground: true });
+  await call(on ? 'PUT' : 'DELETE', path`/v1/users/${author}/reactions/${reaction}/${index}`, {
+    inBackground: true,
+    isWanted: () => author === me(),
+  });
   learnReaction(index, reaction, on);
   if (isLast(entry)) {
-    keep(entry, { state: 'safe' });
+    amend(entry, { state: 'safe' });
     // Pages that were requested earlier may still arrive, and show the old state.
-    setTimeout(() => isLast(entry) && end(entry), SETTLED_MS);
+    setTimeout(() => isLast(entry) && discard(entry), SETTLED_MS);
   }
 }
 
 const isLast = entry => entries.get(nameOf(entry)) === entry;
 
-function end(entry) {
-  forget(entry);
-  changed();
-}
-
 // ------------------------------------------------------------ sending
 
 /** Handles a refusal. The cluster has understood the entry, so repeating it is useless. */
 function refuse(entry, { message, reason }) {
-  if (!entry.reaction) {
-    keep(entry, { state: 'refused', problem: message, reason });
-    changed();
+  if (!entries.has(nameOf(entry))) {
+    return; // the reader has discarded it meanwhile
+  } else if (!entry.reaction) {
+    amend(entry, { state: 'refused', problem: message, reason });
     beginRound(); // the rule of a thread or conversation may have changed
     const isShown = isOnScreen(document.querySelector(`[data-unsent="${entry.key}"] .problem`));
     say(isMessage(entry) ? t('Not sent: {message}', { message }) : t('Not posted: {message}', { message }), isShown);
   } else if (isLast(entry)) {
     say(message);
-    end(entry);
+    discard(entry);
   }
 }
 
-/** Sends all waiting entries, one after the other. */
+/** Returns whether later posts and messages wait for an entry's files. */
+const holdsQueue = entry =>
+  isPending(entry) &&
+  entry.keepsPlace &&
+  !(entry.problem || entry.isHeld) &&
+  (entry.tab === TAB || entry.lease >= Date.now());
+
+/** Renews this tab's reservations, and returns the first entry of the queue if this tab can reserve it. */
+function nextEntry() {
+  const all = waiting();
+  const end = all.find(holdsQueue)?.time ?? Infinity;
+  const queue = all.filter(entry => entry.state === 'sending');
+  queue.filter(entry => entry.tab === TAB).forEach(reserve);
+  const first = queue.find(entry => entry.reaction || entry.time < end);
+  return first && reserve(first) ? first : undefined;
+}
+
+/** Sends the waiting entries, one after the other. */
 async function pump() {
+  let entry = nextEntry();
   if (sending) {
     return;
   }
   sending = true;
-  try {
-    for (;;) {
-      const now = Date.now();
-      const mine = waiting().filter(entry => entry.state === 'sending' && (entry.tab === TAB || entry.lease < now));
-      if (!mine.length) {
-        return;
-      }
-      mine.forEach(entry => keep(entry, { tab: TAB, lease: now + LEASE_MS }));
-      try {
-        await (mine[0].reaction ? sendWish : isMessage(mine[0]) ? sendKeptMessage : sendPost)(mine[0]);
-      } catch (error) {
-        if (error.status === 401 || error.reason === 'SECOND_FACTOR_SETUP_REQUIRED') {
-          return; // continues when the author has signed in, or has added the factor
-        }
-        if (error.status) {
-          refuse(mine[0], error);
-        }
-        changed();
+  for (; entry; entry = nextEntry()) {
+    try {
+      await (entry.reaction ? sendWish : isMessage(entry) ? sendKeptMessage : sendPost)(entry);
+    } catch (error) {
+      if (error.status === 401 || error.reason === 'SECOND_FACTOR_SETUP_REQUIRED' || isFault(error)) {
+        reportFault(error);
+        break; // continues when the author has signed in, or has added the factor
+      } else if (error.status) {
+        refuse(entry, error);
       }
     }
-  } finally {
-    sending = false;
   }
+  sending = false;
 }
 
-function onEntryElsewhere(entry, key) {
+/** Takes an entry that another tab has stored or removed. */
+function learnEntry(entry, key) {
   const before = entries.get(key);
-  if (entry) {
-    entries.set(key, entry);
-    if (entry.state === 'safe' && before?.state !== 'safe') {
-      announce(entry.post);
-    }
-  } else {
-    entries.delete(key);
+  entry ? entries.set(key, entry) : entries.delete(key);
+  if (entry?.state === 'safe' && before?.state !== 'safe' && entry.author === me()) {
+    entry.reaction ? learnReaction(entry.index, entry.reaction, entry.on) : announce(entry.post);
   }
   changed();
+  pump(); // it may be this tab's turn
 }
 
-onElsewhere('outbox.', onEntryElsewhere);
-onElsewhere(PRIVATE, (entry, key) => namesPrivateEntry(key) && onEntryElsewhere(entry, key));
-onElsewhere('wish.', (entry, key) => {
-  if (entry) {
-    entries.set(key, entry);
-  } else {
-    entries.delete(key);
-  }
-  if (entry?.state === 'safe' && entry.author === me()) {
-    learnReaction(entry.index, entry.reaction, entry.on);
-  }
-  changed();
-  pump(); // this tab may have to send it
-});
-
+for (const prefix of ['outbox.', 'wish.', PRIVATE]) {
+  onElsewhere(prefix, (entry, key) => namesEntry(key) && learnEntry(entry, key));
+}
 for (const [, entry] of entries) {
   if (entry.state === 'safe') {
-    forget(entry);
+    discard(entry);
   }
 }
 addEventListener('pagehide', () => {
   isLeft = true;
-  waiting()
+  waiting(keeper())
     .filter(entry => entry.tab === TAB)
-    .forEach(entry => keep(entry, { lease: 0 }));
+    .forEach(entry => amend(entry, { lease: 0 }));
 });
-addEventListener('pageshow', () => (isLeft = false));
+// A page in the cache for the Back button gets no events, and other tabs may have sent its entries.
+addEventListener('pageshow', ({ persisted }) => {
+  for (const key of persisted ? new Set([...entries.keys(), ...keys('').filter(namesEntry)]) : []) {
+    learnEntry(recall(key), key);
+  }
+  isLeft = false;
+});
 hear({
   message: ({ detail }) => recognizeMessage(detail),
   session: () => {
-    dropForeign();
+    [...entries.keys()].filter(isForeign).forEach(key => entries.delete(key));
     pump();
   },
 });

@@ -2,10 +2,11 @@
  * Sends posts and messages once their files are ready. The outbox stores them meanwhile, so they depend on no form or view.
  *
  * Only the tab that began an upload can finish it, but any tab can wait for a conversion. An entry is never sent with
- * fewer files than its author attached.
+ * fewer files than its author attached. Uploads outlast an expired session.
  */
-import { changed, observe } from '../base/follow.js';
+import { catchUp, changed, observe } from '../base/follow.js';
 import { t } from '../i18n/translate.js';
+import { keeper, me } from '../transport/session.js';
 import { Attachments, isConverting } from './attachments.js';
 import { amend, discard, pending, release, reserve } from './outbox.js';
 import { isExpired } from './picture-upload.js';
@@ -51,7 +52,7 @@ export function problemOf(entry) {
  * Hands a post or message to the outbox. If its files are not ready, they leave their form with it.
  *
  * @param {Attachments} attachments
- * @param {(fileNames?: string[]) => string} send creates the entry, and returns its key
+ * @param {(wait?: {fileNames: string[], keepsPlace: boolean}) => string} send creates the entry, and returns its key
  * @returns {HTMLElement | null} the element that shows the entry, if it is pending
  */
 export function handOver(attachments, send) {
@@ -61,13 +62,14 @@ export function handOver(attachments, send) {
   }
   const files = new Attachments();
   files.takeFrom(attachments);
-  const key = send(files.states.map(file => file.name));
+  const key = send({ fileNames: files.states.map(file => file.name), keepsPlace: !files.hasClip });
   waitFor(key, files);
+  catchUp();
   return document.querySelector(`[data-pending="${key}"]`);
 }
 
 /**
- * Removes a pending or refused entry from the outbox, and gives its files to a draft.
+ * Removes an entry from the outbox, and gives its files to a draft.
  *
  * @param {Entry} entry
  * @param {Attachments} attachments
@@ -106,34 +108,31 @@ function waitFor(key, files) {
 /** Renews this tab's reservations, and takes over the conversions of tabs that are gone. */
 function tick() {
   timer = 0;
-  for (const entry of pending()) {
+  for (const entry of pending(keeper())) {
     const { key, pictures, sensitive, documents } = entry;
     if (awaited.has(key)) {
       reserve(entry);
-    } else if (isUploaded(entry) && reserve(entry)) {
+    } else if (me() && isUploaded(entry) && reserve(entry)) {
       waitFor(key, Object.assign(new Attachments(), { pictures, sensitive, documents }));
     }
   }
   update();
 }
 
-/** Grows whenever the progress of pending entries may have changed. */
-export let drawings = 0;
-
 /** Ends the uploads that no entry needs any more, and keeps the timer running while an entry is pending. */
 function update() {
+  const kept = pending(keeper());
   for (const [key, files] of awaited) {
-    if (!pendingEntry(key)) {
+    if (!kept.some(entry => entry.key === key) || !(me() || files.isUploading)) {
       awaited.delete(key);
       Object.assign(files, { pictures: [], documents: [] });
     }
   }
-  if (!timer && pending().length) {
+  if (!timer && kept.length) {
     timer = setTimeout(tick, TICK_MS);
   }
-  drawings++;
-  changed();
+  changed(); // the progress of files has no other report
 }
 
-observe(pending, update);
+observe(() => [me(), pending(keeper())], update);
 timer = setTimeout(tick);

@@ -1,7 +1,9 @@
 /** Reads pictures that people choose, makes them smaller, and uploads them. */
+import { isFault } from '../base/async.js';
 import { t } from '../i18n/translate.js';
 import { path } from '../transport/call.js';
-import { me, token } from '../transport/session.js';
+import { delay } from '../transport/hosts.js';
+import { keeper, me, token } from '../transport/session.js';
 import { upload } from '../transport/upload.js';
 import { h } from '../widgets/dom.js';
 
@@ -10,6 +12,7 @@ export const NEEDED_ELSEWHERE = 'needed elsewhere';
 
 const KEPT_PIXELS = 2_048 * 2_048; // hosts keep no more; they count the area, so that a long chat stays readable
 const KEPT_LONG = 16_384;
+const RETRY_MS = 1_000;
 const PREVIEW_LONG = 320;
 export const FILE_BYTES_MAX = 8 << 20;
 const KEPT_MS = 20 * 60 * 60_000; // a post may use a file within a day after its upload
@@ -146,12 +149,38 @@ export async function readPicture(file, crop = undefined) {
   return read;
 }
 
+/**
+ * Uploads a draft's file as `upload` does, but waits for a connection, and for its author after an expired session. If a
+ * host stops responding while the device is online, the file may be the cause, so only the author repeats that upload.
+ *
+ * @type {typeof upload}
+ */
+export async function uploadWhenPossible(address, file, options) {
+  const author = me();
+  while (keeper() === author) {
+    options.signal.throwIfAborted();
+    try {
+      if (me() === author) {
+        return await upload(address, file, options);
+      }
+    } catch (error) {
+      const mustWait = error.isGone ? !navigator.onLine : !error.status || error.status === 401 || me() !== author;
+      if (!mustWait || isFault(error) || options.signal.aborted) {
+        throw error;
+      }
+    }
+    await delay(RETRY_MS);
+  }
+  throw new Error(t('An upload was interrupted or has expired. Add the file again.'));
+}
+
 /** Uploads what `readPicture` returned, and returns the picture. The message of an error is for people. */
-export async function uploadPicture(read, { progress = () => {}, signal = new AbortController().signal } = {}) {
+export async function uploadPicture(read, { progress = () => {}, signal = new AbortController().signal, transfer = upload } = {}) {
   if (!token()) {
     throw new Error(t('Only accounts with a password can add pictures.'));
   }
-  const send = () => upload(path`/v1/users/${me()}/pictures`, read.file, { progress, signal });
+  const address = path`/v1/users/${me()}/pictures`;
+  const send = () => transfer(address, read.file, { progress, signal });
   try {
     return await send();
   } catch (error) {

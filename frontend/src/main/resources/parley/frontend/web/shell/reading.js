@@ -12,6 +12,8 @@ import '../features/push/push.js'; // keeps the subscription in line with the se
 import '../features/sheet/register.js';
 
 import '../features/quote/register.js';
+import { allUnsent } from '../drafts/outbox.js';
+import { draftCount } from '../drafts/records.js';
 import { unreadAnnouncements } from '../features/announcement/unread.js';
 import { me } from '../transport/session.js';
 import { icon, showing } from '../widgets/dom.js';
@@ -23,6 +25,7 @@ export { write } from '../features/compose/composer.js';
 export { landingAddress, welcome } from './welcome.js';
 
 showNumber('data-unread-announcements', () => unreadAnnouncements().length);
+showNumber('data-drafts', () => draftCount() + allUnsent().length, 'open');
 showGroupLinks(part('[data-my-groups]'));
 for (const face of document.querySelectorAll('[data-own-avatar]')) {
   showing(face, me, name => (name ? avatar(name) : icon('you')));

@@ -57,6 +57,7 @@ const home = onDemand(() => import('../features/timeline/home.js'));
 const announcements = onDemand(() => import('../features/announcement/view.js'));
 const notifications = onDemand(() => import('../features/notification/view.js'));
 const followers = onDemand(() => import('../features/people/followers.js'));
+const drafts = onDemand(() => import('../features/drafts/view.js'));
 const scheduled = onDemand(() => import('../features/scheduled/view.js'));
 const upcoming = onDemand(() => import('../features/upcoming/view.js'));
 const search = onDemand(() => import('../features/search/view.js'));
@@ -132,6 +133,7 @@ export const ROUTES = [
   route('/announcements', announcements, 'announcementsView'),
   route('/notifications', notifications, 'notificationsView', MEMBER),
   route('/follow-requests', followers, 'requestsView', MEMBER),
+  route('/drafts', drafts, 'draftsView', MEMBER),
   route('/scheduled', scheduled, 'scheduledView', MEMBER),
   route('/upcoming', upcoming, 'upcomingView', MEMBER),
   route('/search', search, 'searchView'),

@@ -16,7 +16,9 @@ const UPLOAD_SILENCE_MS = 60_000;
  * @param {{progress: (part: number) => void, signal: AbortSignal}} options `part` goes from 0 to 1
  */
 export async function upload(address, file, { progress, signal }) {
-  await call('GET', path`/v1/users/${me()}`);
+  const user = me();
+  const isWanted = () => me() === user && !signal.aborted;
+  await call('GET', path`/v1/users/${user}`, { isWanted });
   signal.throwIfAborted();
   const base = hostInUse();
   const used = token();

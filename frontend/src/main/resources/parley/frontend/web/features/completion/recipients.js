@@ -11,7 +11,7 @@ import { resolveName } from './resolve.js';
 
 /**
  * @typedef {import('./resolve.js').Resolution} Resolution
- * @typedef {Resolution & {element: HTMLElement, resolved?: Promise<void>}} Chip
+ * @typedef {Resolution & {element: HTMLElement, username?: string, resolved?: Promise<void>}} Chip
  */
 
 const OTHERS_MAX = 19;
@@ -58,9 +58,12 @@ export class Recipients {
     this.#choices,
   );
 
-  /** @param {(names: string[]) => void} onchange gets the {@link names} */
-  constructor(onchange) {
+  /** @param {string[]} usernames @param {(names: string[]) => void} onchange gets the {@link names} */
+  constructor(usernames, onchange) {
     this.#onchange = onchange;
+    for (const name of usernames) {
+      this.#add(name, true);
+    }
   }
 
   /** The usernames of those who can get the message. */
@@ -68,13 +71,9 @@ export class Recipients {
     return this.#chips.flatMap(({ name, problem }) => (name && !problem ? [name] : []));
   }
 
-  set names(names) {
-    for (const chip of this.#chips) {
-      this.#remove(chip);
-    }
-    for (const name of names) {
-      this.#add(name, true);
-    }
+  /** The usernames of all whom the writer means, even if they are not checked yet, or cannot get the message. */
+  get entered() {
+    return [...new Set(this.#chips.flatMap(({ name, username }) => name ?? username ?? []))];
   }
 
   /** Returns the names once all are checked. If one is missing or wrong, it moves to the field and returns nothing. */
@@ -121,7 +120,7 @@ export class Recipients {
     const attributes = { class: 'quiet', 'data-action': 'remove-recipient', onclick };
     const button = h('button', { ...attributes, 'aria-label': t('Remove {name}', { name: typed }) }, icon('close'));
     /** @type {Chip} */
-    const chip = { element: h('span', { class: 'chip' }, label, button) };
+    const chip = { element: h('span', { class: 'chip' }, label, button), username: isUsername ? typed : undefined };
     this.#chips.push(chip);
     this.input.before(chip.element);
     chip.resolved = resolveName(typed, isUsername).then(resolution => {

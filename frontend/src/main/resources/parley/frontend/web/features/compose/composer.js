@@ -1,15 +1,19 @@
 /** The form for a post. The draft of a new post or reply survives a reload. */
-import { keys, recall, remember } from '../../base/storage.js';
+import { tell } from '../../base/events.js';
+import { changed } from '../../base/follow.js';
 import { bytes, isBlank } from '../../base/text.js';
-import { draftIn, filesIn, isEmpty } from '../../drafts/draft.js';
-import { isLimited, send, unsent } from '../../drafts/outbox.js';
+import { draftIn, filesIn } from '../../drafts/draft.js';
+import { allUnsent, amend, isPending, send } from '../../drafts/outbox.js';
 import { handOver, takeBack } from '../../drafts/pending.js';
-import { privateKey, rememberOwn } from '../../drafts/private.js';
+import { HOME, isEmpty, placeFor } from '../../drafts/records.js';
 import { t } from '../../i18n/translate.js';
 import { community } from '../../store/community.js';
 import { displayName } from '../../store/people.js';
+import { postAt } from '../../store/posts.js';
+import { query } from '../../transport/call.js';
 import { onDemand } from '../../transport/modules.js';
 import { me } from '../../transport/session.js';
+import { act, problemText } from '../../widgets/action.js';
 import { dismiss, openDialog, sure } from '../../widgets/dialog.js';
 import { h, icon, say } from '../../widgets/dom.js';
 import { guard } from '../../widgets/unsaved.js';
@@ -24,65 +28,14 @@ const importSchedule = onDemand(() => import('../scheduled/dialog.js'));
 
 const LIMIT_BYTES = Number(document.documentElement.dataset.textBytesMax);
 const NEAR_BYTES = 200;
-const ANSWERS_MAX = 100;
 
 /** With `dir=auto`, the Latin mention that begins a reply would set its direction. */
 const RIGHT_TO_LEFT_REPLY = /^(@[\w.-]+\s+)+\P{L}*[\p{sc=Arabic}\p{sc=Hebrew}]/u;
 
 let forms = 0;
 
-/**
- * Returns where a form stores its draft. A draft for a group or for followers has a private key of its own, so that no
- * form offers it as a public post. The form in which the writer chooses the audience has all keys, and
- * uses one at a time.
- *
- * @param {{index: string, followersOf?: string}} [answered]
- * @param {string} [group]
- * @returns {{open?: string, inGroup?: string, forFollowers?: string}}
- */
-function draftKeys(answered, group) {
-  const suffix = answered ? ` ${answered.index}` : group ? `.${group}` : ''; // names have no spaces
-  return {
-    open: group || answered?.followersOf ? undefined : `draft.${me()}${suffix}`,
-    inGroup: group || !answered ? privateKey(`group-draft${suffix}`) : undefined,
-    forFollowers: answered?.followersOf || !suffix ? privateKey(`followers-draft${suffix}`) : undefined,
-  };
-}
-
-const indexIn = name => Number(name.split(' ').at(-1));
-
-/** Returns a stored draft: its text, and its warning, files and poll if it has them. */
-function draftOf({ open, inGroup, forFollowers }) {
-  const draft = (forFollowers && recall(forFollowers)) ?? (inGroup && recall(inGroup)) ?? (open && recall(open));
-  return typeof draft === 'string' ? { text: draft } : (draft ?? {});
-}
-
 /** Returns whether the reader has begun a reply. @param {import('../../store/posts.js').Post} post */
-export const hasReplyDraft = post => Boolean(draftFor(post, post.group).open().text);
-
-/** Stores a draft. Of unsent replies, it keeps those to the 100 newest posts. */
-function keepDraft({ open, inGroup, forFollowers }, draft) {
-  if (open) {
-    remember(open, isLimited(draft) || isEmpty(draft) ? null : draft);
-  }
-  if (forFollowers) {
-    rememberOwn(forFollowers, draft.followersOf ? draft : null);
-  }
-  if (inGroup) {
-    rememberOwn(inGroup, draft.group ? draft : null);
-  }
-  const answers = [`draft.${me()} `, privateKey('group-draft '), privateKey('followers-draft ')]
-    .flatMap(keys)
-    .sort((a, b) => indexIn(a) - indexIn(b));
-  answers.slice(0, -ANSWERS_MAX).forEach(old => remember(old, null));
-}
-
-/** Returns this tab's draft of a new post or reply. @param {{index: string}} [answered] @param {string} [group] */
-function draftFor(answered, group) {
-  const stored = draftKeys(answered, group);
-  const name = stored.open ?? stored.inGroup ?? stored.forFollowers;
-  return draftIn({ name, read: () => draftOf(stored), write: draft => keepDraft(stored, draft) });
-}
+export const hasReplyDraft = post => Boolean(draftIn(placeFor({ replyTo: post.index })).open().text);
 
 /**
  * Creates the fields and buttons with which people write or edit a post. Its `fill` shows a text and a warning, and its
@@ -99,7 +52,7 @@ function draftFor(answered, group) {
  * @param onchange called when the reader has changed something
  * @param validate returns whether the post may be sent, and tells the reader if not
  * @param waitsForFiles whether `submit` is called only when all files are ready
- * @param submit takes what was written. The form waits if it returns a promise
+ * @param submit takes what was written. If it returns a promise, the form is locked meanwhile
  * @param schedule takes the place of `submit` when the reader chooses the clock. Without it, there is no clock
  */
 export function postForm(options) {
@@ -149,7 +102,7 @@ export function postForm(options) {
       attachments.documentUploads.choose(),
     );
   const emoji = tool('emoji', 'emoji', t('Add emoji'), t('Add emoji'), () =>
-    importEmojiPicker().then(module => module.pickEmoji(text, emoji), error => say(error.message)),
+    act(emoji, async () => void (await importEmojiPicker()).pickEmoji(text, emoji)),
   );
   const clock = tool('schedule', 'clock', t('Schedule post'), t('Schedule post'), () => finish(schedule));
   const warn = tool('warn', 'warning', t('Content warning'), t('Hide the post behind a content warning'), () => {
@@ -202,9 +155,9 @@ export function postForm(options) {
     left.hidden = !problem && (room > NEAR_BYTES || !text.value);
     const hasNoText = text.value.split(/\s+/).every(word => isBlank(word) || beginning.split(' ').includes(word));
     const isComplete = (poll?.validate(!hasNoText) ?? true) && (!hasNoText || attachments.count || mayBeEmpty);
-    button.disabled = clock.disabled = Boolean(problem) || !isComplete || isWaiting || isSending;
+    button.disabled = clock.disabled = Boolean(problem) || !isComplete || isWaiting;
     const waiting = attachments.isConverting ? t('Preparing…') : t('Uploading…');
-    button.textContent = isWaiting ? waiting : isSending && deliver === submit ? t('Saving…') : verb;
+    button.textContent = isWaiting ? waiting : verb;
     const isLocked = isWaiting || isSending;
     [warning, ...form.querySelectorAll('textarea')].forEach(field => (field.readOnly = isLocked));
     attach.disabled = emoji.disabled = warn.disabled = isLocked;
@@ -213,7 +166,7 @@ export function postForm(options) {
   }
 
   function finish(how) {
-    if (button.disabled || !validate()) {
+    if (button.disabled || isSending || !validate()) {
       return;
     }
     const isEarly = how === schedule && attachments.isBusy;
@@ -234,14 +187,13 @@ export function postForm(options) {
     isWaiting &&= !attachments.hasFailed && attachments.count === fileCount;
     if (isWaiting && !(waitsForFiles && attachments.isBusy)) {
       isWaiting = false;
-      const sending = deliver(written());
-      isSending = Boolean(sending);
-      sending?.finally(() => {
-        isSending = false;
-        draw();
-        if (deliver === schedule && document.activeElement === document.body) {
-          clock.focus(); // it was disabled when the dialog closed
-        }
+      act(deliver === schedule ? clock : button, async () => {
+        const sending = deliver(written());
+        isSending = Boolean(sending);
+        await sending?.finally(() => {
+          isSending = false;
+          draw();
+        });
       });
     }
     draw();
@@ -288,6 +240,22 @@ export function postForm(options) {
 }
 
 /**
+ * Lets a form show a draft, now and whenever the draft changes elsewhere.
+ *
+ * @param {import('../../drafts/draft.js').Draft} kept
+ * @param {(content: Record<string, any>) => void} show
+ */
+export function keepsDraft(form, kept, show) {
+  guard(form, () => kept.isUnsaved);
+  form.draft = kept;
+  form.refresh = (content = kept.open()) => show(content);
+  // Another form may have changed the draft while this one was not in the page.
+  form.resume = () => form.contains(kept.attachments.element) || form.refresh();
+  form.refresh();
+  return form;
+}
+
+/**
  * Creates a form for a new post.
  *
  * @param {{answered?: Record<string, any>, group?: string, done?: () => void}} [options]
@@ -296,10 +264,11 @@ export function postForm(options) {
  * @param done called when a post has gone to the outbox
  */
 export function composer({ answered, group = answered?.group, done = () => {} } = {}) {
-  const addressees = new Set(answered ? [answered.author, ...(answered.mentions ?? [])] : []);
+  const addressees = new Set(answered?.author ? [answered.author, ...(answered.mentions ?? [])] : []);
   const beginning = [...addressees].map(name => (name === me() ? '' : `@${name} `)).join('');
-  const label = answered ? t('Reply to {name}', { name: displayName(answered.author) }) : t('Write a post');
-  const kept = draftFor(answered, group);
+  const label = answered?.author ? t('Reply to {name}', { name: displayName(answered.author) }) : t('Write a post');
+  const parent = answered && { replyTo: String(answered.index), replyToAuthor: answered.author };
+  const kept = draftIn(placeFor({ ...parent, group }));
   const { attachments } = kept;
   const audience = new Audience(group, Boolean(answered), answered?.followersOf);
   const policy = new PolicyChoice(() => ({ ...audience.chosen, replyTo: answered?.index }), keep);
@@ -310,17 +279,16 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   };
   const quoted = h('div', { class: 'draft-quote' });
   let quoteOf;
-  /** A chosen audience stays chosen, so that the next post is not public by surprise. */
-  const emptyDraft = () => (group || answered ? {} : { group: audience.group, followersOf: audience.followersOf });
+  const addressed = written => ({ ...written, ...parent, ...audience.chosen, ...policy.chosen, ...(quoteOf && { quoteOf }) });
 
   function keep() {
     const { text, warning } = form.elements;
     const isNew = text.value === beginning && !warning.value && !attachments.count && !poll.draft && !quoteOf;
-    const draft = { text: text.value, warning: warning.value, ...audience.chosen, ...filesIn(attachments) };
-    kept.write(isNew ? emptyDraft() : { ...draft, ...policy.chosen, poll: poll.draft, quoteOf });
+    const draft = { text: text.value, warning: warning.value, ...filesIn(attachments), poll: poll.draft };
+    kept.write(isNew ? { group: audience.group, followersOf: audience.followersOf } : addressed(draft));
   }
 
-  const withQuotes = action => importQuote().then(action).catch(error => say(error.message));
+  const withQuotes = action => importQuote().then(action).catch(error => say(problemText(error)));
 
   function showQuote(index) {
     quoteOf = index;
@@ -334,44 +302,28 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   function show(draft) {
     showQuote(draft.quoteOf);
     poll.draft = draft.poll;
-    form.fill({ text: beginning, ...draft });
+    form.fill({ ...draft, text: isEmpty(draft) ? beginning : (draft.text ?? '') });
     audience.show(draft);
     policy.show(draft);
   }
 
-  const addressed = written => ({
-      ...written,
-      ...(answered && { replyTo: String(answered.index), replyToAuthor: answered.author }),
-      ...audience.chosen,
-    ...policy.chosen,
-    ...(quoteOf && { quoteOf }),
-    });
-
   function post(written) {
-    const pending = handOver(attachments, fileNames => send(addressed(written), fileNames));
+    const pending = handOver(attachments, wait => send(addressed(written), wait));
     clear();
     pending?.focus();
   }
 
-  function schedule(written) {
-    const later = addressed(written);
-    return importSchedule()
-      .then(module => module.schedule(later))
-      .then(isScheduled => isScheduled && clear(), error => say(error.message));
-  }
+  /** Leaves the post to a dialog, which returns whether it has saved it. */
+  const passOn = async (written, save) => (await save(addressed(written))) && clear();
 
   /** A sign-up that repeats becomes a series, whichever button sends it. */
   const orSeries = deliver => written =>
     written.poll?.sheet?.repeat
-      ? sheetSupport.load()
-          .then(module => module.createSeries(addressed(written)))
-          .then(isCreated => isCreated && clear(), error => say(error.message))
+      ? passOn(written, async post => (await sheetSupport.load()).createSeries(post))
       : deliver(written);
 
   function clear() {
-    Object.assign(attachments, filesIn({}));
-    kept.markSent(emptyDraft());
-    show(emptyDraft());
+    kept.markSent();
     done();
   }
 
@@ -388,7 +340,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     onchange: keep,
     validate: () => audience.validate(),
     submit: orSeries(post),
-    schedule: orSeries(schedule),
+    schedule: orSeries(written => passOn(written, async post => (await importSchedule()).schedule(post))),
   });
   form.setAttribute(...(answered ? ['data-answer', answered.index] : ['data-composer', group ?? '']));
   form.prepend(audience.picker);
@@ -402,71 +354,89 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
       withQuotes(module => module.quotePasted(form, pasted));
     }
   });
-  guard(form, () => kept.isUnsaved);
-  form.refresh = (draft = kept.open()) => show(draft);
-  // A dialog may have changed the draft and its audience while this form was not in the page.
-  form.resume = () => form.contains(attachments.element) || form.refresh();
-  form.refresh();
-  return form;
+  return keepsDraft(form, kept, show);
 }
 
-/** Asks before a post or message from the outbox replaces a newer draft. */
-export const mayReplaceDraft = () =>
-  sure(t('Replace your draft?'), t('You have begun another draft. Its text and files will be lost.'), t('Replace'));
+/** Makes room in a form for another draft, and returns whether it did. It asks only if the present one cannot be stored. */
+async function setAside(kept) {
+  const isLost = kept.isUnsaved || kept.attachments.isUploading;
+  const question = [t('Replace your draft?'), t('You have begun another draft. Its text and files will be lost.'), t('Replace')];
+  if (isLost && !(await sure(...question))) {
+    return false;
+  } else if (!isLost && !kept.isEmpty && location.pathname !== '/drafts') {
+    say(t('Your other draft is kept in Drafts.'));
+  }
+  return true;
+}
 
-/** @param {{index: string}} [answered] @param {string} [group] */
-const formInView = (answered, group) =>
-  document.querySelector(answered ? `main [data-answer="${answered.index}"]` : `main [data-composer="${group ?? ''}"]`);
+/** Opens a stored draft in a form for its audience. @param {Record<string, any>} record */
+export async function continueDraft(record) {
+  const kept = draftIn(record.place);
+  if (!kept.shows(record)) {
+    if (!(await setAside(kept))) {
+      return;
+    }
+    kept.select(record);
+  }
+  openForm(record.place === HOME ? {} : record);
+}
 
-/** Makes a pending or refused post the draft again, and opens its form. @param {Record<string, any>} post */
-export async function rewrite(post) {
-  const answered = post.replyTo && { index: post.replyTo, author: post.replyToAuthor, followersOf: post.followersOf };
-  const kept = draftFor(answered, post.group);
-  const { attachments } = kept;
-  const isWanted = !(kept.open().text || attachments.count) || (await mayReplaceDraft());
-  if (isWanted && unsent().some(entry => entry.key === post.key)) {
-    takeBack(post, attachments);
-    kept.write({ ...post, ...filesIn(attachments) });
-    formInView(answered, post.group)?.refresh();
-    openForm(answered, post.group);
+/** Opens a new draft in a form for its audience. With `isUnsent`, it is an entry that leaves the outbox. @param {Record<string, any>} content */
+export async function startDraft(content, isUnsent = false) {
+  const kept = draftIn(placeFor(content));
+  if ((await setAside(kept)) && (!isUnsent || allUnsent().some(entry => entry.key === content.key))) {
+    kept.select({});
+    if (isUnsent) {
+      takeBack(content, kept.attachments);
+    }
+    kept.write({ ...content, ...filesIn(kept.attachments) });
+    kept.drawForm();
+    openForm(content);
   }
 }
 
-/** Opens the form for a new post with a prepared draft. @param {Record<string, any>} draft */
-export async function startDraft(draft) {
-  const kept = draftFor(undefined, draft.group);
-  const { attachments } = kept;
-  const { text, poll } = kept.open();
-  if (!(text || poll || attachments.count) || (await mayReplaceDraft())) {
-    Object.assign(attachments, filesIn({}));
-    kept.write(draft);
-    formInView(undefined, draft.group)?.refresh();
-    openForm(undefined, draft.group);
+/** Makes a post or message of the outbox a draft again. A pending one stops even if the reader cancels. @param {Record<string, any>} entry */
+export function rewrite(entry) {
+  if (isPending(entry)) {
+    amend(entry, { isHeld: true });
   }
+  return startDraft(entry, true);
 }
 
 /** Opens a form for a new post wherever the reader is, and returns it. */
-export const write = () => openForm(undefined, document.querySelector('main [data-writes-to]')?.dataset.writesTo);
+export const write = () => openForm({ group: document.querySelector('main [data-writes-to]')?.dataset.writesTo });
+
+/** Returns the address at which the reader writes to these people. @param {string[]} people */
+export const addressTo = people => `/messages/new${query({ to: people.join() })}`;
 
 /**
- * Moves to the view's own form if it is on the screen, or else opens a dialog. Returns the form.
+ * Moves to the view's own form for an audience if it is on the screen, or else opens a dialog, and returns the form. For a
+ * message, it opens the conversation instead of a dialog.
  *
- * @param {Record<string, any>} [answered]
- * @param {string} [group]
+ * @param {Record<string, any>} audience
  */
-function openForm(answered, group) {
-  const here = formInView(answered, group);
-  if (here && here.getBoundingClientRect().bottom > 60) {
+function openForm(audience) {
+  const { replyTo, replyToAuthor, group, followersOf, talk, people } = audience;
+  const inView = () => [...document.querySelectorAll('main .composer')].find(form => form.draft?.place === placeFor(audience));
+  const here = inView();
+  if (here && (people || here.getBoundingClientRect().bottom > 60)) {
+    here.hidden = false;
     here.elements.text.focus();
     return here;
+  } else if (people) {
+    return tell('open', talk ? `/messages/${talk}#write` : addressTo(people));
   }
+  const answered = replyTo && { author: replyToAuthor, ...postAt(replyTo), index: replyTo, followersOf };
   const form = composer({ answered, group, done: () => dialog.close() });
   const title = answered ? t('verb|Reply') : t('New post');
   const close = { class: 'quiet', 'data-action': 'close', 'aria-label': t('Close'), onclick: () => dismiss(dialog) };
   const header = h('div', { class: 'dialog-title' }, h('h2', {}, title), h('button', close, icon('close')));
   const { dialog, closed } = openDialog(title, header, form);
   form.elements.text.focus();
-  closed.then(() => formInView(answered, group)?.refresh());
+  closed.then(() => {
+    inView()?.refresh();
+    changed(); // typing alone does not redraw the list of drafts
+  });
   return form;
 }
 

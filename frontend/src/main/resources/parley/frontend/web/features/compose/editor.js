@@ -11,6 +11,7 @@ import { groupNamed, isManager } from '../../store/groups.js';
 import { introduce, metNames } from '../../store/people.js';
 import { forgetPost, learnText } from '../../store/posts.js';
 import { call, path } from '../../transport/call.js';
+import { problemText } from '../../widgets/action.js';
 import { confirmDiscarding } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { linksIn } from '../../widgets/links.js';
@@ -105,14 +106,16 @@ function editor(post, close) {
   async function save(written) {
     problem.replaceChildren();
     try {
-      const body = { ...requestOf(written), language: post.language, replaces };
-      learnText(await call('PUT', path`/v1/users/${author}/posts/${index}`, { body }));
+      if (isChanged()) {
+        const body = { ...requestOf(written), language: post.language, replaces };
+        learnText(await call('PUT', path`/v1/users/${author}/posts/${index}`, { body }));
+      }
       close();
       say(t('Post saved'));
     } catch (error) {
       isDeleted = error.status === 404;
       const isOutdated = error.status === 412 && (await learnVersion());
-      problem.textContent = isOutdated ? EDITED_MEANWHILE : error.status === 404 ? DELETED : error.message;
+      problem.textContent = isOutdated ? EDITED_MEANWHILE : error.status === 404 ? DELETED : problemText(error);
       form.isConnected ? form.elements.text.focus() : say(t('Your edit wasn’t saved: {message}', { message: problem.textContent }));
     }
   }

@@ -1,11 +1,11 @@
 /** Shows the pending posts and messages at the bottom of every view. */
-import { bus, tell } from '../../base/events.js';
 import { observe } from '../../base/follow.js';
 import { formatPercent } from '../../base/text.js';
-import { amend, discard, pending } from '../../drafts/outbox.js';
-import { drawings, isUploaded, pendingEntry, problemOf, statesOf } from '../../drafts/pending.js';
+import { discard, pending } from '../../drafts/outbox.js';
+import { isUploaded, pendingEntry, problemOf, statesOf } from '../../drafts/pending.js';
 import { t } from '../../i18n/translate.js';
 import { isCut } from '../../transport/hosts.js';
+import { actionButton } from '../../widgets/action.js';
 import { h, setText } from '../../widgets/dom.js';
 import { rewrite } from './composer.js';
 
@@ -15,23 +15,6 @@ const tray = h('section', { class: 'pending', 'aria-label': t('Not sent yet') })
 
 /** Rows change in place, so that they keep the focus. @type {Map<string, ReturnType<typeof createRow>>} */
 const rows = new Map();
-
-/** Puts a message back into its form, and returns whether the view has that form. @param {Entry} [entry] */
-function rewriteMessage(entry) {
-  const list = /** @type {{rewrite?: (entry: Entry) => boolean} | null} */ (document.querySelector('main .unsent'));
-  return entry && list?.rewrite?.(entry);
-}
-
-/** Stops an entry, and makes it a draft. It stays here if the reader prefers to keep a newer draft. @param {Entry} entry */
-function returnToDraft(entry) {
-  amend(entry, { isHeld: true });
-  if (!entry.people) {
-    rewrite(entry);
-  } else if (!rewriteMessage(entry)) {
-    bus.addEventListener('view', () => rewriteMessage(pendingEntry(entry.key)), { once: true });
-    tell('open', `/messages/${entry.talk ?? 'new'}`);
-  }
-}
 
 /** @param {Entry} entry */
 function retry(entry) {
@@ -50,18 +33,16 @@ function stageOf(entry) {
 
 /** @param {Entry} entry */
 function createRow({ key, text, fileNames, people }) {
-  /** @param {string} action @param {string} label @param {(entry: Entry) => void} act */
-  function button(action, label, act) {
-    const onclick = () => {
+  /** @param {string} action @param {string} label @param {(entry: Entry) => unknown} work */
+  function button(action, label, work) {
+    const run = () => {
       const entry = pendingEntry(key);
-      if (entry) {
-        element.focus(); // the action hides its button
-        act(entry);
-      }
+      element.focus(); // the action hides its button
+      return entry && work(entry);
     };
-    return h('button', { class: 'link', 'data-action': `${action}-pending`, onclick }, label);
+    return actionButton(`${action}-pending`, label, run, { class: 'link' });
   }
-  const back = button('cancel', t('Cancel'), returnToDraft);
+  const back = button('cancel', t('Cancel'), rewrite);
   const again = button('retry', t('Try again'), retry);
   const drop = button('discard', t('Discard'), discard);
   const status = h('span', { role: 'status' });
@@ -100,9 +81,6 @@ function createRow({ key, text, fileNames, people }) {
 
 function drawTray() {
   const entries = pending();
-  if (!entries.length && !rows.size) {
-    return;
-  }
   for (const [key, { element }] of rows) {
     if (!pendingEntry(key)) {
       if (element.contains(document.activeElement)) {
@@ -124,4 +102,7 @@ function drawTray() {
 }
 
 document.body.append(tray);
-observe(() => drawings, drawTray);
+observe(() => pending().map(entry => [entry, problemOf(entry), stageOf(entry), statesOf(entry)]), drawTray);
+if (pending().length) {
+  drawTray();
+}

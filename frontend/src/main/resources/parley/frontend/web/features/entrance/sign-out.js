@@ -1,52 +1,29 @@
 /** Ends the session, after a warning about what is still unsent. */
-import { isLimited, pending, unsent, unsentMessages } from '../../drafts/outbox.js';
+import { allUnsent, pending, unsent } from '../../drafts/outbox.js';
 import { isUploaded, problemOf } from '../../drafts/pending.js';
+import { isPrivate, storedDrafts } from '../../drafts/records.js';
 import { t } from '../../i18n/translate.js';
 import { call, path, query } from '../../transport/call.js';
 import { me, renewing, setSession, token } from '../../transport/session.js';
-import { sure } from '../../widgets/dialog.js';
+import { ask } from '../../widgets/dialog.js';
+import { h } from '../../widgets/dom.js';
 
 /** Signs the reader out, here or on all devices. @param {boolean} [everywhere] */
-export async function signOut(everywhere) {
+export function signOut(everywhere) {
   const incomplete = pending().filter(entry => !isUploaded(entry));
-  if (
+  const effects = [
     incomplete.some(entry => !problemOf(entry)) &&
-    !(await sure(t('A file is still uploading'), t('If you sign out now, it won’t be sent.'), t('Sign out')))
-  ) {
-    return;
-  }
-  if (
-    unsentMessages().length &&
-    !(await sure(
-      t('You have unsent messages'),
-      t('Signing out deletes them, so that nobody finds them here.'),
-      t('Sign out'),
-    ))
-  ) {
-    return;
-  }
-  if (
-    unsent().some(isLimited) &&
-    !(await sure(
-      t('You have unsent posts'),
-      t('Signing out deletes them, so that nobody finds them here.'),
-      t('Sign out'),
-    ))
-  ) {
-    return;
-  }
-  if (
-    unsent().some(post => !isLimited(post) && !incomplete.includes(post)) &&
-    !(await sure(
-      t('You have unsent posts'),
-      t('They stay in this browser, and will be sent when you sign in here again.'),
-      t('Sign out'),
-    ))
-  ) {
-    return;
-  }
+      t('A file is still uploading. If you sign out now, it won’t be sent.'),
+    [...allUnsent(), ...storedDrafts()].some(isPrivate) &&
+      t(
+        'You have unsent messages, or unsent posts for a group or your followers. Signing out deletes them, so that nobody finds them here.',
+      ),
+    unsent().some(post => !isPrivate(post) && !incomplete.includes(post)) &&
+      t('Your unsent posts for everyone stay in this browser, and will be sent when you sign in here again.'),
+  ].flatMap(words => (words ? h('p', {}, words) : []));
   // Other calls may be refused before this one is answered. That must not look like an expired session.
-  await renewing(endSession(everywhere));
+  const run = () => renewing(endSession(everywhere));
+  return effects.length ? ask(t('Sign out?'), effects, t('Sign out'), run) : run();
 }
 
 /** @param {boolean} [everywhere] */

@@ -1,15 +1,14 @@
 /** The form for a message. */
-import { draftIn, filesIn, isEmpty } from '../../drafts/draft.js';
-import { handOver, takeBack } from '../../drafts/pending.js';
-import { mayReplaceDraft, postForm } from '../compose/composer.js';
-import { h } from '../../widgets/dom.js';
+import { draftIn } from '../../drafts/draft.js';
+import { sendMessage } from '../../drafts/outbox.js';
+import { handOver } from '../../drafts/pending.js';
+import { placeFor } from '../../drafts/records.js';
 import { list, rich, t } from '../../i18n/translate.js';
-import { inOrder } from './message.js';
-import { sendMessage, unsentMessages } from '../../drafts/outbox.js';
+import { me } from '../../transport/session.js';
+import { h } from '../../widgets/dom.js';
 import { nameLabel } from '../../widgets/person.js';
-import { privateKey, rememberOwn } from '../../drafts/private.js';
-import { guard } from '../../widgets/unsaved.js';
-import { recall } from '../../base/storage.js';
+import { keepsDraft, postForm } from '../compose/composer.js';
+import { inOrder } from './message.js';
 
 const NAMED_MAX = 4;
 
@@ -30,41 +29,29 @@ export function readersWords({ people, hiddenPeople = 0 }) {
   return [...who, ' ', t('Whoever runs this server’s machines could, too.')];
 }
 
-const draftKey = talk => privateKey(`draft ${talk}`);
-
-const draftAt = key =>
-  draftIn({ name: key, read: () => recall(key) ?? {}, write: draft => rememberOwn(key, isEmpty(draft) ? null : draft) });
-
-/** Deletes the drafts for a talk. */
-export const dropDraft = talk => draftAt(draftKey(talk)).drop();
-
 /**
- * Creates the form for a message. Its `drawReaders` takes the people who would read it. Its `edit` makes a message of the
- * outbox the draft, and promises whether it did. Its `resume` takes the draft back from a later form for the same talk.
- * Where nobody can write, a form that `hasDraft` stays visible, so that its text is not lost.
+ * Creates the form for a message. Its `drawReaders` takes the people who would read it, and its `keep` stores the draft.
  *
- * @param talk the id of the talk, or `new`
+ * @param audience returns the `people`, and the `talk` if there is one, for which the draft is stored
  * @param destination returns or promises where it goes, as {@link sendMessage} takes it; nothing if it cannot go yet
  * @param done called when a message has gone to the outbox
  */
-export function messageForm({ talk, destination, done = () => {} }) {
-  const key = draftKey(talk);
+export function messageForm({ audience, destination = audience, done = () => {} }) {
+  const author = me();
   const readers = h('span', { 'data-readers': true });
   const enterSends = !matchMedia('(pointer: coarse)').matches; // a phone's keyboard has no Shift+Enter
   const hint = enterSends && h('span', { 'data-enter-hint': true }, t('Enter sends. Shift+Enter starts a new line.'));
-  const kept = draftAt(key);
+  const kept = draftIn(placeFor(audience()));
   const { attachments } = kept;
-  const keep = () => kept.write(form.written());
+  const keep = () => kept.write({ ...form.written(), ...audience() });
 
   async function submit() {
     const to = await destination();
     // The writer may have signed out meanwhile.
-    if (to && key === draftKey(talk)) {
+    if (to && author === me()) {
       const written = form.written(); // an upload may have ended meanwhile
-      const pending = handOver(attachments, fileNames => sendMessage(to, written, fileNames));
-      Object.assign(attachments, filesIn({}));
+      const pending = handOver(attachments, wait => sendMessage(to, written, wait));
       kept.markSent();
-      form.refresh({});
       done();
       if (document.activeElement !== form.elements.text) {
         pending?.focus();
@@ -86,22 +73,6 @@ export function messageForm({ talk, destination, done = () => {} }) {
   });
   form.toggleAttribute('data-message-form');
   form.drawReaders = others => readers.replaceChildren(...readersWords(others));
-  form.hasDraft = () => Boolean(form.elements.text.value || attachments.count);
-  form.edit = async entry => {
-    const isWanted = !form.hasDraft() || (await mayReplaceDraft());
-    if (!isWanted || !unsentMessages().some(other => other.key === entry.key)) {
-      return false;
-    }
-    takeBack(entry, attachments);
-    form.fill(entry);
-    keep();
-    form.hidden = false;
-    form.elements.text.focus();
-    return true;
-  };
-  guard(form, () => kept.isUnsaved);
-  form.refresh = (draft = kept.open()) => form.fill({ text: '', ...draft });
-  form.resume = () => form.contains(attachments.element) || form.refresh();
-  form.resume();
-  return form;
+  form.keep = keep;
+  return keepsDraft(form, kept, draft => form.fill({ text: '', ...draft }));
 }

@@ -1,16 +1,17 @@
 /** Shows one message, the messages that the cluster does not have yet, and the people of a talk. */
 import { tell } from '../../base/events.js';
+import { follow } from '../../base/follow.js';
 import { exactly, moment } from '../../base/text.js';
-import { discard, isPending, unsentMessages } from '../../drafts/outbox.js';
+import { isPending, unsentMessages } from '../../drafts/outbox.js';
 import { list, rich, t } from '../../i18n/translate.js';
 import { displayName } from '../../store/people.js';
-import { call, path, query, unlessGone } from '../../transport/call.js';
-import { isCut } from '../../transport/hosts.js';
+import { call, path, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
-import { sure } from '../../widgets/dialog.js';
+import { ask } from '../../widgets/dialog.js';
 import { copyText, h, icon, say } from '../../widgets/dom.js';
 import { actionMenu, menuItem } from '../../widgets/menu.js';
 import { avatar, nameLabel, nameLink } from '../../widgets/person.js';
+import { appearanceOf, refusalButtons, stateWords, unsentArticle } from '../compose/unsent.js';
 import { report } from '../moderation/dialogs.js';
 import { contentOf } from '../post/content.js';
 
@@ -23,10 +24,18 @@ export const inOrder = people => people.toSorted((a, b) => displayName(a).locale
 const hiddenWords = count =>
   t('{count, plural, one {# person whom you don’t see} other {# people whom you don’t see}}', { count });
 
-/** Returns the others of a talk. `create` makes the element for a name. */
-export function othersOf({ people, hiddenPeople }, create = nameLabel) {
+/** Returns the others whom messages name. In a talk without people, they have left or were deleted. */
+export const namedIn = messages =>
+  [...new Set(messages.flatMap(({ author, people = [] }) => [author, ...people]))].filter(name => name !== me());
+
+/** Returns the others of a talk, or else its `former` people. `create` makes the element for a present one. */
+export function othersOf({ people, hiddenPeople, former = [] }, create = nameLabel) {
   const all = [...inOrder(people).map(create), ...(hiddenPeople ? [hiddenWords(hiddenPeople)] : [])];
-  return all.length ? list(all) : [t('Only you')];
+  if (all.length) {
+    return list(all);
+  }
+  const names = former.toSorted().map(name => h('bdi', {}, name));
+  return names.length ? rich('{people} (no longer here)', { people: list(names) }) : [t('Nobody else is left')];
 }
 
 /** Creates the faces of a talk. Together they take the room of one. */
@@ -35,25 +44,15 @@ export function facesOf({ people }) {
   return h('span', { class: 'together', 'data-count': faces.length }, faces);
 }
 
-/** Returns the address at which the reader writes to these people. */
-export const addressTo = people => `/messages/new${query({ to: people.join() })}`;
+/** Returns the name of the user whose deletion a live event reports. */
+export const deletedUserIn = ({ removed }) => (removed && !Number(removed.index) ? removed.author : undefined);
 
-async function remove(message) {
-  if (
-    !(await sure(
-      t('Delete this message?'),
-      t('This deletes the message for everyone. It can’t be undone.'),
-      t('Delete'),
-    ))
-  ) {
-    return;
-  }
-  try {
-    await unlessGone(call('DELETE', path`/v1/users/${message.author}/messages/${message.index}`));
-    tell('message', { kind: 'DELETED', talk: message.talk, index: message.index });
+async function remove({ author, talk, index }) {
+  const effect = h('p', {}, t('This deletes the message for everyone. It can’t be undone.'));
+  const run = () => unlessGone(call('DELETE', path`/v1/users/${author}/messages/${index}`));
+  if (await ask(t('Delete this message?'), [effect], t('Delete'), run)) {
+    tell('message', { kind: 'DELETED', talk, index });
     say(t('Message deleted'));
-  } catch (error) {
-    say(error.message);
   }
 }
 
@@ -96,55 +95,29 @@ export function messageElement(message) {
   );
 }
 
+/** Returns the words that name the recipients of a message. @param {string[]} people */
+export const recipientWords = people => rich('To {people}', { people: list(people.map(nameLabel)) });
+
 /**
- * Creates a list of the unsent messages that `belongs` accepts, oldest first. Its `draw` updates it. Its `rewrite`
- * passes a pending message to `edit` if it belongs here, and returns whether it did.
+ * Creates a list of the unsent messages that `belongs` accepts, oldest first.
  *
- * @param edit moves a message from the outbox into the form. Without it, each message leads to its conversation
+ * @param {import('./log.js').MessageLog} [log] the messages above it. Without it, each message names its recipients
  */
-export function unsentMessageList(belongs, edit) {
+export function unsentMessageList(belongs, log) {
   const element = h('div', { class: 'unsent', 'data-outbox': true });
-  element.draw = () =>
-    element.replaceChildren(
-      ...unsentMessages()
-        .filter(entry => !isPending(entry) && belongs(entry))
-        .map(entry => unsentElement(entry, edit)),
-    );
-  element.rewrite = entry => {
-    const isHere = Boolean(edit) && belongs(entry);
-    if (isHere) {
-      edit(entry);
-    }
-    return isHere;
-  };
-  element.draw();
-  return element;
+  const listed = () => unsentMessages().filter(entry => !isPending(entry) && belongs(entry));
+  const draw = () => element.replaceChildren(...listed().map(entry => unsentElement(entry, !log)));
+  return follow(element, () => appearanceOf(listed()), () => (log ? log.steadily(draw) : draw()));
 }
 
-function unsentElement(entry, edit) {
-  const { state, talk, people, problem, reason } = entry;
-  const to = h('span', { class: 'to' }, rich('To {people}', { people: list(people.map(nameLabel)) }));
-  return h(
-    'article',
-    { class: 'message own', 'data-state': state, 'data-unsent': entry.key, 'data-reason': reason, tabindex: '-1' },
-    h(
-      'header',
-      {},
-      edit ? !talk && to : h('a', { href: talk ? `/messages/${talk}` : addressTo([]) }, to),
-      h(
-        'span',
-        { class: 'tag' },
-        state === 'refused' ? t('not sent') : isCut() ? t('waiting for connection') : t('sending'),
-      ),
-    ),
+function unsentElement(entry, namesRecipients) {
+  const { state, talk, people, problem } = entry;
+  const to = namesRecipients && h('span', { class: 'to' }, recipientWords(people));
+  return unsentArticle(
+    entry,
+    'message own',
+    h('header', {}, to && talk ? h('a', { href: `/messages/${talk}` }, to) : to, h('span', { class: 'tag' }, stateWords(entry))),
     bubbleOf({ ...entry }),
-    state === 'refused' &&
-      h(
-        'footer',
-        {},
-        h('span', { class: 'problem' }, problem),
-        edit && h('button', { class: 'link', onclick: () => edit(entry) }, t('Edit')),
-        h('button', { class: 'link', onclick: () => discard(entry) }, t('Discard')),
-      ),
+    state === 'refused' && h('footer', {}, h('span', { class: 'problem' }, problem), refusalButtons(entry)),
   );
 }

@@ -1,5 +1,6 @@
 /** The community's rule for direct messages. */
 
+import { follow } from '../../base/follow.js';
 import { explain } from '../../i18n/errors.js';
 import { t } from '../../i18n/translate.js';
 import { community } from '../../store/community.js';
@@ -22,18 +23,21 @@ export const ruleReason = () => (messagesAreOff() ? 'MESSAGES_OFF' : 'MESSAGES_N
 export const readOnlyReason = () => explain(ruleReason(), {});
 
 /**
- * Creates a notice that appears while the rule restricts the reader. Its `draw` updates it.
+ * Creates a notice that appears while the rule restricts the reader.
  *
  * @param {(isOff: boolean) => void} drawControls hides or shows what the notice replaces
  */
 export function messageRuleNotice(drawControls) {
   const element = h('p', { class: 'notice' });
-  element.draw = () => {
-    element.hidden = !messagesAreOff() && (community.messages !== 'WITH_STAFF' || readerIsOfficial());
-    element.dataset.messageRule = ruleReason();
-    element.textContent = element.hidden ? '' : readOnlyReason();
-    drawControls(messagesAreOff());
-  };
-  element.draw();
-  return element;
+  const isRestricted = () => messagesAreOff() || (community.messages === 'WITH_STAFF' && !readerIsOfficial());
+  return follow(
+    element,
+    () => isRestricted() && ruleReason(),
+    reason => {
+      element.hidden = !reason;
+      element.dataset.messageRule = ruleReason();
+      element.textContent = reason ? readOnlyReason() : '';
+      drawControls(messagesAreOff());
+    },
+  );
 }

@@ -1,28 +1,33 @@
 /** Shows one talk: its people, its messages with the oldest on top, and the form below them. */
 import { inTurn } from '../../base/async.js';
 import { hear, onDocument, tell } from '../../base/events.js';
+import { onChange } from '../../base/follow.js';
+import { endDrafts } from '../../drafts/draft.js';
 import { discard, unsentMessages } from '../../drafts/outbox.js';
+import { storedDrafts } from '../../drafts/records.js';
 import { rich, t } from '../../i18n/translate.js';
 import { community, refreshCommunity } from '../../store/community.js';
-import { introduce } from '../../store/people.js';
+import { introduce, knownOf } from '../../store/people.js';
 import { call, path, query, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
+import { actionButton, problemText } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, icon, say } from '../../widgets/dom.js';
 import { actionMenu, menuItem } from '../../widgets/menu.js';
 import { nameLink, userLink } from '../../widgets/person.js';
 import { reportSomeoneButton } from '../moderation/dialogs.js';
-import { dropDraft, messageForm, readersWords } from './form.js';
+import { messageForm, readersWords } from './form.js';
 import { isAtEnd, MessageLog, toEnd } from './log.js';
-import { facesOf, othersOf, unsentMessageList } from './message.js';
+import { deletedUserIn, facesOf, namedIn, othersOf, unsentMessageList } from './message.js';
 import { readOnlyReason, ruleReason } from './rules.js';
 
 const PAGE = 50;
 
-async function load(talk, parameters, patience) {
-  const address = path`/v1/users/${me()}/talks/${talk}` + query({ pageSize: PAGE, ...parameters });
-  const page = await call('GET', address, { patience });
+async function load(talk, parameters, patience, reader = me()) {
+  const address = path`/v1/users/${reader}/talks/${talk}` + query({ pageSize: PAGE, ...parameters });
+  const page = await call('GET', address, { patience, isWanted: () => me() === reader });
   await introduce([...page.talk.people, ...page.messages.map(message => message.author)]);
+  page.talk.former = [...new Set([...page.deletedPeople, ...namedIn(page.messages)])];
   return page;
 }
 
@@ -50,7 +55,7 @@ async function leave(talk) {
 /** Creates the lines about people who are missing. */
 function remarksOn({ id, people, hiddenPeople, readOnly }, deleted) {
   const remark = (...words) => h('p', { class: 'happened' }, ...words);
-  const offer = h('button', { class: 'link', onclick: () => leave(id) }, t('Leave'));
+  const offer = actionButton('leave-here', t('Leave'), () => leave(id), { class: 'link' });
   return [
     ...[...deleted].map(name => remark(rich('{user}’s account was deleted', { user: name }))),
     hiddenPeople > 0 &&
@@ -82,9 +87,10 @@ function namesOthers(message, { people }) {
 
 /** The view of the talk that has the message at this index. `go` shows another view. */
 export async function talkView(index, go) {
+  const reader = me();
   let isStale = false; // something may have happened that the view does not show
   const missed = () => (isStale = true);
-  const endWaiting = hear({ message: missed, deletedUser: missed, listening: missed });
+  const endWaiting = hear({ message: missed, live: ({ detail }) => deletedUserIn(detail) && missed(), listening: missed });
   const first = await load(index).finally(endWaiting);
   const { id } = first.talk;
   const deleted = new Set();
@@ -92,10 +98,9 @@ export async function talkView(index, go) {
   let readIndex = Number(talk.readIndex);
   let wasShown = false;
   let isClosed = false;
-  let messageRule = community.messages;
 
   const log = new MessageLog(async parameters => {
-    const page = await load(id, parameters, Infinity);
+    const page = await load(id, parameters, Infinity, reader);
     log.steadily(() => drawDeleted(page));
     return page;
   });
@@ -103,13 +108,14 @@ export async function talkView(index, go) {
   const heading = h('h1', { tabindex: '-1' });
   const remarks = h('div');
   const readers = h('p');
+  const everybody = h('p');
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
   const form = messageForm({
-    talk: id,
+    audience: () => ({ talk: id, people: talk.people }),
     destination: () => ({ talk: id, people: talk.people, after: log.newestIndex }),
     done: toEnd,
   });
-  const unsent = unsentMessageList(entry => entry.talk === id, form.edit);
+  const unsent = unsentMessageList(entry => entry.talk === id, log);
   const write = () => form.elements.text.focus({ preventScroll: true });
   const footer = h('footer', {}, h('div', { class: 'fresh' }, fresh), form);
   const element = h(
@@ -127,8 +133,9 @@ export async function talkView(index, go) {
       heading,
       h('button', { class: 'skip', onclick: write }, t('Skip to writing')),
       actionMenu(
-        menuItem('hide', 'remove', t('Hide conversation'), () => hide(id, go).catch(error => say(error.message))),
+        menuItem('hide', 'remove', t('Hide conversation'), () => hide(id, go)),
         menuItem('leave', 'close', t('Leave conversation'), () => leave(id), { class: 'danger' }),
+        everybody,
         readers,
       ),
     ),
@@ -142,7 +149,8 @@ export async function talkView(index, go) {
   }
 
   function drawPeople(page) {
-    if (!heading.hasChildNodes() || String(othersOf(talk, String)) !== String(othersOf(page.talk, String))) {
+    const othersIn = ({ people, hiddenPeople }) => String([people, hiddenPeople]);
+    if (!heading.hasChildNodes() || othersIn(talk) !== othersIn(page.talk)) {
       heading.replaceChildren(
         ...rich('<hidden>Conversation: </hidden>{people}', {
           hidden: parts => h('span', { class: 'unseen' }, parts),
@@ -152,9 +160,10 @@ export async function talkView(index, go) {
       faces.replaceChildren(facesOf(page.talk));
     }
     talk = page.talk;
-    form.hidden = !talk.people.length || (Boolean(talk.readOnly) && !form.hasDraft());
+    form.hidden = !talk.people.length || (Boolean(talk.readOnly) && form.draft.isEmpty); // a draft stays in sight
     form.drawReaders(talk);
     readers.replaceChildren(...(talk.people.length ? readersWords(talk) : []));
+    everybody.replaceChildren(...(talk.people.length > 2 ? othersOf(talk, userLink) : [])); // the heading may be cut
     drawDeleted(page);
   }
 
@@ -163,14 +172,16 @@ export async function talkView(index, go) {
     isStale = false;
     const known = log.indexes;
     try {
-      const page = await load(id, {}, Infinity);
+      const page = await load(id, {}, Infinity, reader);
       log.steadily(() => {
         log.renew(page, known);
         drawPeople(page);
       });
       markRead();
     } catch (error) {
-      error.status === 404 ? close() : say(error.message);
+      if (me() === reader) {
+        error.status === 404 ? close() : say(problemText(error));
+      }
     }
   });
   const changed = () => (element.isConnected ? refresh() : missed());
@@ -191,6 +202,8 @@ export async function talkView(index, go) {
       await call('PUT', path`/v1/users/${me()}/home/read`, {
         body: { talk: id, talkIndex: String(readIndex) },
         patience: Infinity,
+        inBackground: true,
+        isWanted: () => me() === reader,
       }).catch(() => (readIndex = before)); // the next message or scrolling tries again
     }
   }
@@ -202,7 +215,7 @@ export async function talkView(index, go) {
 
   /** Takes away all of a talk that the reader has left, here or on another device. */
   function close() {
-    dropDraft(id);
+    endDrafts(storedDrafts().filter(draft => draft.talk === id));
     unsentMessages()
       .filter(entry => entry.talk === id)
       .forEach(discard);
@@ -228,10 +241,10 @@ export async function talkView(index, go) {
     }
   }
 
-  function forget({ detail: name }) {
-    log.steadily(() => log.removeAllBy(name));
-    if (talk.people.includes(name)) {
-      changed();
+  function forgetDeleted({ detail }) {
+    const name = deletedUserIn(detail);
+    if (name) {
+      log.steadily(() => log.removeAllBy(name));
     }
   }
 
@@ -259,21 +272,11 @@ export async function talkView(index, go) {
   growth.observe(footer);
   form.addEventListener('keydown', event => event.key === 'Escape' && reveal());
 
-  const drawUnsent = () => log.steadily(unsent.draw);
-  const endHearing = hear({
-    message: receive,
-    deletedUser: forget,
-    listening: changed,
-    refused: changed,
-    community: () => {
-      if (messageRule !== community.messages) {
-        messageRule = community.messages;
-        changed();
-      }
-    },
-    outbox: drawUnsent,
-    connection: drawUnsent,
-  });
+  // Each of these may change who is here, or whether the reader can write.
+  const isRefused = entry => entry.talk === id && entry.state === 'refused';
+  const goneTicks = () => Math.max(0, ...first.talk.people.map(name => knownOf(name).goneAt ?? 0));
+  onChange(element, () => [community.messages, goneTicks(), unsentMessages().filter(isRefused).length], refresh);
+  const endHearing = hear({ message: receive, live: forgetDeleted, listening: changed });
   const endWatching = onDocument(['scroll', 'visibilitychange'], markRead);
   log.renew(first, []);
   log.drawLineBehind(readIndex);

@@ -1,17 +1,21 @@
 /** The list of the reader's talks, and the view for a new message. People read "conversation" for a talk. */
 import { inTurn } from '../../base/async.js';
 import { hear } from '../../base/events.js';
+import { draftIn } from '../../drafts/draft.js';
+import { placeFor } from '../../drafts/records.js';
 import { rich, t } from '../../i18n/translate.js';
 import { introduce } from '../../store/people.js';
 import { call, path, query } from '../../transport/call.js';
 import { me, token } from '../../transport/session.js';
-import { h, icon, say, timeOf } from '../../widgets/dom.js';
+import { actionButton, problemText } from '../../widgets/action.js';
+import { h, icon, setRows, timeOf } from '../../widgets/dom.js';
 import { nameLabel, nameParts } from '../../widgets/person.js';
 import { mediaName } from '../../widgets/pictures.js';
 import { Recipients } from '../completion/recipients.js';
+import { addressTo } from '../compose/composer.js';
 import { loadRuleNotice } from '../retention/notice.js';
 import { messageForm } from './form.js';
-import { addressTo, facesOf, othersOf, unsentMessageList } from './message.js';
+import { deletedUserIn, facesOf, namedIn, othersOf, unsentMessageList } from './message.js';
 import { messageRuleNotice, messagesAreOff } from './rules.js';
 import { talkView } from './talk.js';
 import { shortTitle } from './title.js';
@@ -92,20 +96,21 @@ function firstWords({ people, lastMessage: last }) {
   return people.join() === last.author ? text : rich('{user}: {text}', { user: nameLabel(last.author), text });
 }
 
-function talkRow(talk) {
+function talkRow(talk, current) {
   const { id, people, hiddenPeople, unread, lastMessage } = talk;
   const href = `/messages/${id}`;
+  const former = namedIn(lastMessage ? [lastMessage] : []);
   const isPair = people.length === 1 && !hiddenPeople;
   return h(
     'article',
-    { class: unread ? 'talk-row unread' : 'talk-row', 'data-talk': id, 'data-opens': href, tabindex: '-1' },
+    { class: unread ? 'talk-row unread' : 'talk-row', 'data-talk': id, 'data-opens': href, 'aria-current': id === current && 'true', tabindex: '-1' },
     facesOf(talk),
     h(
       'header',
       {},
       isPair
         ? h('a', { href, class: 'person-link' }, nameParts(people[0]))
-        : h('a', { href, class: 'others' }, people.length > 1 ? shortTitle(talk) : othersOf(talk)),
+        : h('a', { href, class: 'others' }, people.length > 1 ? shortTitle(talk) : othersOf({ ...talk, former })),
       unread && h('span', { class: 'tag' }, t('New')),
       lastMessage?.createTime && timeOf(lastMessage.createTime),
     ),
@@ -114,11 +119,12 @@ function talkRow(talk) {
 }
 
 /** Loads the talks with the newest messages, at least so many if the reader has them. */
-async function loadTalks(number) {
+async function loadTalks(number, reader) {
   const talks = new Map(); // a talk may move while its page is on the way
   let pageToken;
   do {
-    const page = await call('GET', talksAddress() + query({ pageSize: PAGE, pageToken }), { patience: Infinity });
+    const options = { patience: Infinity, isWanted: () => me() === reader };
+    const page = await call('GET', talksAddress() + query({ pageSize: PAGE, pageToken }), options);
     page.talks.forEach(talk => talks.set(talk.id, talk));
     pageToken = page.nextPageToken;
   } while (pageToken && talks.size < number);
@@ -129,41 +135,27 @@ async function loadTalks(number) {
 /** @param {Function} go @param {string} [current] the talk beside which the list stands */
 function listView(go, current) {
   const list = h('div', { class: 'list' }, h('div', { class: 'gap' }, t('Loading…')));
-  const more = h('button', { 'data-action': 'more', hidden: true, onclick: showMore }, t('Show more'));
+  const more = actionButton('more', t('Show more'), showMore, { hidden: true });
   const unsent = unsentMessageList(() => true);
   let wanted = PAGE;
-  let rows = new Map(); // by all that they show, so that a row stays in the page until its talk changes
+  const reader = me();
 
   const refresh = inTurn(async () => {
     try {
-      const { talks, hasMore } = await loadTalks(wanted);
-      draw(talks);
+      const { talks, hasMore } = await loadTalks(wanted, reader);
+      setRows(list, talks, talk => talkRow(talk, current));
+      if (!talks.length) {
+        const words = messagesAreOff() ? t('No messages') : t('No messages yet. Write to one person, or to a few.');
+        list.append(h('div', { class: 'nothing' }, words));
+      }
       more.hidden = !hasMore;
     } catch (error) {
-      list.replaceChildren(h('div', { class: 'nothing sentence' }, error.message));
+      list.replaceChildren(h('div', { class: 'nothing sentence' }, problemText(error)));
     }
   });
 
-  function draw(talks) {
-    const focused = document.activeElement.closest('.talk-row');
-    rows = new Map(
-      talks.map(talk => [JSON.stringify(talk), talk]).map(([key, talk]) => [key, rows.get(key) ?? talkRow(talk)]),
-    );
-    const shown = [...rows.values()];
-    shown.find(row => row.dataset.talk === current)?.setAttribute('aria-current', 'true');
-    [...list.children].filter(row => !shown.includes(row)).forEach(row => row.remove());
-    shown.forEach((row, i) => list.children[i] === row || list.insertBefore(row, list.children[i] ?? null));
-    if (!shown.length) {
-      const words = messagesAreOff() ? t('No messages') : t('No messages yet. Write to one person, or to a few.');
-      list.append(h('div', { class: 'nothing' }, words));
-    }
-    if (focused && !focused.contains(document.activeElement)) {
-      shown.find(row => row.dataset.talk === focused.dataset.talk)?.focus({ preventScroll: true });
-    }
-  }
-
   async function showMore() {
-    const number = rows.size;
+    const number = list.children.length;
     wanted = number + PAGE;
     await refresh();
     list.children[number]?.focus();
@@ -204,12 +196,8 @@ function listView(go, current) {
     },
     end: hear({
       message: changed,
-      deletedUser: changed,
-      inbox: changed,
-      community: rule.draw,
+      live: ({ detail }) => (detail.inbox || deletedUserIn(detail)) && changed(),
       listening: changed,
-      outbox: unsent.draw,
-      connection: unsent.draw,
     }),
   };
 }
@@ -223,16 +211,23 @@ async function talkWith(people) {
   return answer?.talks?.[0];
 }
 
+/** Its draft belongs to its recipients. The address follows them, so a reload finds both. */
 async function newView(people, go) {
-  const known = await talkWith(people);
+  const kept = draftIn(placeFor({ people }));
+  kept.open();
+  const known = kept.isEmpty && (await talkWith(people));
   if (known) {
     return { title: t('Messages'), element: h('div'), shown: () => go(`/messages/${known.id}`, { replace: true }) };
   }
   const earlier = h('p', { class: 'muted', role: 'status' });
   let named;
-  const addressees = new Recipients(async names => {
+  const addressees = new Recipients(people, async names => {
     named = names;
     form.drawReaders({ people: names });
+    if (placeFor({ people: addressees.entered }) !== kept.place && element.isConnected) {
+      form.keep();
+      history.replaceState(history.state, '', addressTo(addressees.entered));
+    }
     earlier.replaceChildren();
     const talk = await talkWith(names);
     if (talk && named === names) {
@@ -241,21 +236,12 @@ async function newView(people, go) {
     }
   });
   const form = messageForm({
-    talk: 'new',
+    audience: () => ({ people: addressees.entered }),
     destination: async () => {
       const people = await addressees.accepted();
       return people && { people };
     },
   });
-  const unsent = unsentMessageList(
-    entry => !entry.talk,
-    async entry => {
-      if (await form.edit(entry)) {
-        addressees.names = entry.people;
-        rule.draw();
-      }
-    },
-  );
   addressees.input.addEventListener('keydown', event => {
     if (event.key === 'Enter' && !event.defaultPrevented) {
       event.preventDefault(); // otherwise the text would get this key
@@ -263,36 +249,30 @@ async function newView(people, go) {
     }
   });
   form.drawReaders({ people: [] });
-  addressees.names = people;
-  const rule = messageRuleNotice(isOff => (addressees.element.hidden = form.hidden = isOff && !form.hasDraft()));
   const element = h(
     'div',
     { class: 'new-talk' },
     h('h1', { tabindex: '-1' }, t('New message')),
-    rule,
+    messageRuleNotice(isOff => (addressees.element.hidden = form.hidden = isOff && kept.isEmpty)),
     addressees.element,
     form,
     earlier,
-    unsent,
+    unsentMessageList(entry => !entry.talk),
   );
+
+  /** Moves on to the conversation that the reader has begun. Another tab may have sent the message. */
+  function onMessage({ detail: message }) {
+    const isBegun = message.kind === 'TEXT' && message.author === me() && placeFor({ people: namedIn([message]) }) === kept.place;
+    if (isBegun && kept.isEmpty && element.isConnected) {
+      go(`/messages/${message.talk}#write`, { replace: true });
+    }
+  }
+
   return {
     title: t('New message'),
     element,
-    shown: () => {
-      form.resume();
-      (people.length ? form.elements.text : addressees.input).focus();
-    },
-    end: hear({
-      outbox: unsent.draw,
-      connection: unsent.draw,
-      community: rule.draw,
-      begun: ({ detail: talk }) => {
-        if (element.isConnected && !form.hasDraft()) {
-          go(`/messages/${talk}#write`, { replace: true });
-        } else {
-          say(t('Message sent'));
-        }
-      },
-    }),
+    passing: true,
+    shown: () => (people.length ? form.elements.text : addressees.input).focus(),
+    end: hear({ message: onMessage }),
   };
 }

@@ -11,9 +11,9 @@ import { h, icon, say, showing } from '../../widgets/dom.js';
 import { changesOf, field } from '../../widgets/form.js';
 import { menuItem, menuWith } from '../../widgets/menu.js';
 import { blockPerson, followButton, muteEnd, mutePerson } from '../../widgets/relations.js';
+import { addressTo } from '../compose/composer.js';
 import { chooseLists } from '../lists/dialogs.js';
 import { managePerson } from '../member/manage.js';
-import { addressTo } from '../message/message.js';
 import { report } from '../moderation/dialogs.js';
 
 /** @typedef {import('../../store/people.js').Person} Person */

@@ -1,5 +1,4 @@
 /** Schedules posts, and edits them. Both bypass the outbox, because the time could pass while the post waits. */
-import { tell } from '../../base/events.js';
 import { inputTime, until } from '../../base/text.js';
 import { requestOf } from '../../drafts/outbox.js';
 import { explain } from '../../i18n/errors.js';
@@ -44,16 +43,8 @@ function checkSheetEnd(publishTime, endTime) {
   }
 }
 
-/** @param {string} message */
-function showSaved(message) {
-  say(message);
-  if (location.pathname === '/scheduled') {
-    tell('redraw');
-  }
-}
-
 /** @param {{publishTime: string}} saved */
-const showTime = saved => showSaved(t('Scheduled: {time}', { time: until(saved.publishTime) }));
+const showTime = saved => say(t('Scheduled: {time}', { time: until(saved.publishTime) }));
 
 /**
  * Schedules a post at a time that the reader chooses. Resolves with whether it did.
@@ -109,7 +100,7 @@ export function edit(address, post, present, isDraft) {
     const saved = await ([text, warning, end].every(isUnchanged)
       ? kept || call('PATCH', address, { body: { publishTime } })
       : replace(publishTime, Boolean(kept), newEnd));
-    return kept ? showSaved(t('Post saved')) : showTime(saved);
+    return kept ? say(t('Post saved')) : showTime(saved);
   }
   const fields = [
     field(t('Text'), text),
