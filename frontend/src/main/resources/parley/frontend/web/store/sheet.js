@@ -1,6 +1,6 @@
 /** Sends the reader's changes to sign-up sheets. They bypass the outbox, because a place cannot wait. */
 import { changed } from '../base/follow.js';
-import { call, knownAt, path, query, Refused } from '../transport/call.js';
+import { call, knownAt, path, Refused } from '../transport/call.js';
 import { me } from '../transport/session.js';
 import { PollState } from './ballot.js';
 import { polls } from './posts.js';
@@ -202,21 +202,5 @@ export class SheetState extends PollState {
         throw error;
       }
     });
-  }
-
-  /**
-   * Adds a page of names to a map, in which a changed answer replaces the earlier one. Skips empty pages.
-   *
-   * @param {Map<string, Answer>} byUser
-   * @param {{pageSize: number, pageToken?: string, unanswered?: boolean}} request
-   * @returns {Promise<string | undefined>} the token of the next page
-   */
-  async loadNames(byUser, request) {
-    const suffix = `/sheet/answers${query({ user: this.reader, ...request })}`;
-    const { answers = [], nextPageToken: pageToken } = await call('GET', this.address + suffix);
-    for (const answer of answers) {
-      byUser.set(answer.user, answer);
-    }
-    return pageToken && !answers.length ? this.loadNames(byUser, { ...request, pageToken }) : pageToken;
   }
 }

@@ -3,7 +3,7 @@ import { formatNumber, isBlank } from '../../base/text.js';
 import { t } from '../../i18n/translate.js';
 import { h, icon, say, setText } from '../../widgets/dom.js';
 import { choice } from '../../widgets/form.js';
-import { cleanInput, markProblems, oneLine } from './input.js';
+import { addOptionButton, markProblems, oneLine, optionInput } from './input.js';
 
 /** `features/sheet/register.js` supplies the module that writes sheets. @type {{load: () => Promise<any>}} */
 export const sheetSupport = { load: () => Promise.reject(new Error('No sheets are registered.')) };
@@ -85,11 +85,7 @@ export class PollEditor {
     h('small', {}, t('Answers have names, and can be changed.')),
   );
   #list = h('ol');
-  #add = h(
-    'button',
-    { type: 'button', class: 'link', 'data-action': 'add-option', onclick: () => this.#addOption() },
-    t('Add option'),
-  );
+  #add = addOptionButton(() => this.#addOption());
   #duration = h('select', { name: 'duration' }, durationOptions());
   #multiple = choice({ type: 'checkbox', name: 'multiple' }, t('Allow several choices'));
   #hideTotals = choice({ type: 'checkbox', name: 'hideTotals' }, t('Hide the results until the poll ends'));
@@ -107,29 +103,16 @@ export class PollEditor {
   );
 
   /** Adds the poll to the post, or removes it. */
-  button = h(
-    'button',
-    {
-      type: 'button',
-      class: 'quiet',
-      'data-action': 'poll',
-      'aria-label': t('Poll'),
-      onclick: () => this.#toggle(false),
-    },
-    icon('poll'),
-  );
+  button = this.#kindButton('poll', { class: 'quiet', 'aria-label': t('Poll') }, icon('poll'));
 
   /** Adds the sign-up sheet to the post, or removes it. */
-  sheetButton = h(
-    'button',
-    {
-      type: 'button',
-      'data-action': 'sheet',
-      onclick: () => this.#toggle(true),
-    },
-    icon('calendar'),
-    h('span', {}, t('Event')),
-  );
+  sheetButton = this.#kindButton('sheet', {}, icon('calendar'), h('span', {}, t('Event')));
+
+  /** @param {'poll' | 'sheet'} kind @param {Record<string, unknown>} attributes @param {unknown[]} label */
+  #kindButton(kind, attributes, ...label) {
+    const onclick = () => this.#toggle(kind === 'sheet');
+    return h('button', { type: 'button', 'data-action': kind, onclick, ...attributes }, label);
+  }
 
   /** Shows the fields that only a group has. @param {boolean} isInGroup @param {boolean} isReply */
   setAudience(isInGroup, isReply) {
@@ -251,15 +234,7 @@ export class PollEditor {
     const row = h(
       'li',
       {},
-      h('input', {
-        name: 'option',
-        value,
-        dir: 'auto',
-        autocomplete: 'off',
-        enterkeyhint: 'next',
-        oninput: cleanInput,
-        onpaste: this.#onPaste.bind(this),
-      }),
+      optionInput(value, { enterkeyhint: 'next', onpaste: this.#onPaste.bind(this) }),
       h('button', { type: 'button', class: 'quiet', 'data-action': 'remove-option', onclick }, icon('close')),
     );
     return row;

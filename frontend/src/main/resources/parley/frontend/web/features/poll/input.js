@@ -1,4 +1,6 @@
 /** Cleans and marks the one-line fields of polls and sign-up sheets. */
+import { t } from '../../i18n/translate.js';
+import { h } from '../../widgets/dom.js';
 
 /** A row of a spreadsheet has tabs. Hosts refuse these, like all control characters. */
 const BREAKS = /[\p{Cc}\u2028\u2029]+/gu;
@@ -33,3 +35,11 @@ export function markProblems(inputs, problemOf) {
   });
   return problems.find(Boolean) || '';
 }
+
+/** Creates the field for the text of an option. @param {string} value @param {Record<string, unknown>} attributes */
+export const optionInput = (value, attributes) =>
+  h('input', { name: 'option', value, dir: 'auto', autocomplete: 'off', oninput: cleanInput, ...attributes });
+
+/** @param {() => unknown} onclick */
+export const addOptionButton = onclick =>
+  h('button', { type: 'button', class: 'link', 'data-action': 'add-option', onclick }, t('Add option'));

@@ -6,7 +6,7 @@ import { locale, t } from '../../i18n/translate.js';
 import { Ballot, stateOf } from '../../store/ballot.js';
 import { keepFresh } from '../../store/scheduler.js';
 import { me, token } from '../../transport/session.js';
-import { act } from '../../widgets/action.js';
+import { act, actionButton } from '../../widgets/action.js';
 import { h, icon, setText } from '../../widgets/dom.js';
 
 /** @typedef {import('../../store/ballot.js').Poll} Poll */
@@ -35,6 +35,9 @@ export const optionControls = ({ multiple }, position) => ({
   input: h('input', { type: multiple ? 'checkbox' : 'radio', name: 'choice', value: position }),
   own: h('span', { role: 'img', 'aria-label': t('Your choice'), title: t('Your choice') }, icon('check')),
 });
+
+/** @param {{failure?: Error}} state */
+export const failureText = ({ failure }) => (failure ? t('Not saved: {message}', { message: failure.message }) : '');
 
 /** @param {Poll} poll */
 function endText(poll) {
@@ -100,11 +103,7 @@ function optionRow(ballot, position, lang) {
 function votingForm(ballot, language) {
   const rows = ballot.poll.options.map((_, position) => optionRow(ballot, position, language));
   const button = h('button', { 'data-action': 'vote' }, me() ? t('verb|Vote') : t('Sign in to vote'));
-  const reveal = h(
-    'button',
-    { type: 'button', class: 'link', 'data-action': 'show-results', onclick: showResults },
-    t('Show results'),
-  );
+  const reveal = actionButton('show-results', t('Show results'), showResults, { type: 'button', class: 'link' });
   const hint = h('span');
   const voters = h('span');
   const end = h('span', { title: exactly(ballot.poll.endTime) });
@@ -118,18 +117,13 @@ function votingForm(ballot, language) {
       row.draw();
     }
     button.hidden = !ballot.acceptsVote || Boolean(me() && !token());
-    const { failure } = ballot;
-    setText(problem, failure ? t('Not saved: {message}', { message: failure.message }) : '');
+    const { voterCount: count = 0, totalsHidden = false } = ballot.poll;
+    setText(problem, failureText(ballot));
     setText(hint, hintText(ballot));
-    setText(
-      voters,
-      t('{count, plural, one {# person has voted.} other {# people have voted.}}', {
-        count: ballot.poll.voterCount ?? 0,
-      }),
-    );
+    setText(voters, t('{count, plural, one {# person has voted.} other {# people have voted.}}', { count }));
     setText(end, endText(ballot.poll));
-    reveal.hidden = ballot.showsResults || Boolean(ballot.poll.totalsHidden);
-    withheld.hidden = !ballot.poll.totalsHidden;
+    reveal.hidden = ballot.showsResults || totalsHidden;
+    withheld.hidden = !totalsHidden;
     if (hadFocus && button.hidden && document.activeElement !== summary) {
       summary.focus({ preventScroll: true });
     }
@@ -159,7 +153,7 @@ function votingForm(ballot, language) {
     h('div', { class: 'poll-summary' }, summary, button, reveal),
   );
   keepResultsFresh(form, ballot);
-  return follow(form, () => [ballot, ballot.poll, ballot.failure?.message, endText(ballot.poll)], draw);
+  return follow(form, () => [ballot, ballot.poll, failureText(ballot), endText(ballot.poll)], draw);
 }
 
 /**

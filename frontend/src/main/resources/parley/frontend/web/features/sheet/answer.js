@@ -64,6 +64,3 @@ export function guardAnswer(element, state) {
     () => (state.selected = state.held),
   );
 }
-
-/** @param {SheetState} state */
-export const failureText = ({ failure }) => (failure ? t('Not saved: {message}', { message: failure.message }) : '');

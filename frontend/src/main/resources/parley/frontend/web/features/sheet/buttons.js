@@ -6,7 +6,8 @@ import { answerNames, choicesOf, hasId, isSamePerson, knownNames } from '../../s
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { h, icon, setText, showing } from '../../widgets/dom.js';
-import { answer, failureText, guardAnswer } from './answer.js';
+import { failureText } from '../poll/view.js';
+import { answer, guardAnswer } from './answer.js';
 import { editNames } from './names.js';
 
 /** @typedef {import('../../store/sheet.js').SheetState} SheetState */

@@ -10,30 +10,19 @@ import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { changesOf, field, wrong } from '../../widgets/form.js';
 import { optionsProblem, SHEET_OPTIONS_MAX } from '../poll/editor.js';
-import { cleanInput, markProblems, oneLine } from '../poll/input.js';
+import { addOptionButton, markProblems, oneLine, optionInput } from '../poll/input.js';
 import { endField, eventFields } from './event.js';
 import { drawPlaces, placesIn, placesProblem, reminderSwitch } from './fields.js';
 
 /** @param {import('../../store/ballot.js').Option[]} options */
 export function optionFields(options) {
   const list = h('ol');
-  const onclick = () => addRow().focus();
-  const add = h('button', { type: 'button', class: 'link', 'data-action': 'add-option', onclick }, t('Add option'));
+  const add = addOptionButton(() => addRow().focus());
+  const places = options.map(option => option.places ?? 0);
   function addRow(value = '') {
-    const label = t('Option {number}', { number: list.children.length + 1 });
-    const input = h('input', {
-      name: 'option',
-      value,
-      dir: 'auto',
-      autocomplete: 'off',
-      'aria-label': label,
-      oninput: cleanInput,
-    });
+    const input = optionInput(value, { 'aria-label': t('Option {number}', { number: list.children.length + 1 }) });
     list.append(h('li', {}, input));
-    drawPlaces(
-      list,
-      options.map(({ places = 0 }) => places),
-    );
+    drawPlaces(list, places);
     add.disabled = list.children.length >= SHEET_OPTIONS_MAX;
     return input;
   }

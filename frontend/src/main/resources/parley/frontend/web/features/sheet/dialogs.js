@@ -3,11 +3,11 @@ import { formatNumber, until } from '../../base/text.js';
 import { list, t } from '../../i18n/translate.js';
 import { displayName, introduce } from '../../store/people.js';
 import { hasId } from '../../store/sheet.js';
+import { call, pages, query } from '../../transport/call.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask, openDialog } from '../../widgets/dialog.js';
 import { h, icon, say } from '../../widgets/dom.js';
 import { save } from '../../widgets/download.js';
-import { form } from '../../widgets/form.js';
 import { avatar, nameLink } from '../../widgets/person.js';
 import { personName, waitingText } from './buttons.js';
 import { csvOf, holdersOf } from './files.js';
@@ -16,7 +16,6 @@ import { csvOf, holdersOf } from './files.js';
 /** @typedef {import('../../store/sheet.js').Answer} Answer */
 
 const PAGE_SIZE = 50;
-const CSV_PAGE_SIZE = 1_000;
 
 /** @param {{answer: Answer, name?: string, waiting?: {position?: number}}[]} holders @param {(answer: Answer) => unknown} [tool] */
 function people(holders, tool) {
@@ -48,21 +47,6 @@ function removeButton(state, answer, onremoved) {
 }
 
 /**
- * Creates a button that shows its error in the dialog, which covers the page's messages.
- *
- * @param {string} action
- * @param {string} label
- * @param {() => Promise<unknown>} act
- */
-function dialogButton(action, label, act) {
-  const element = form([], label, act);
-  const button = element.querySelector('button');
-  button.className = '';
-  button.dataset.action = action;
-  return element;
-}
-
-/**
  * Loads the first page of names, and creates a list that can load the others.
  *
  * @param {SheetState} state
@@ -73,12 +57,17 @@ async function pagedNames(state, unanswered, render) {
   /** @type {Map<string, Answer>} */
   const byUser = new Map();
   const list = h('div', { class: 'sheet-names', tabindex: '-1' });
-  const more = dialogButton('more-names', t('Show more'), () => load().then(() => more.hidden && list.focus()));
-  /** @type {string | undefined} */
-  let pageToken;
+  const more = actionButton('more-names', t('Show more'), () => load().then(() => more.hidden && list.focus()));
+  let pageToken = '';
+  /** A changed answer replaces the earlier one. Empty pages are skipped. @returns {Promise<void>} */
   async function load() {
-    pageToken = await state.loadNames(byUser, { unanswered, pageSize: PAGE_SIZE, pageToken });
-    await introduce([...byUser.keys()].slice(-PAGE_SIZE));
+    const request = query({ user: state.reader, unanswered, pageSize: PAGE_SIZE, pageToken });
+    const { answers = [], nextPageToken = '' } = await call('GET', `${state.address}/sheet/answers${request}`);
+    pageToken = nextPageToken;
+    for (const answer of answers) {
+      byUser.set(answer.user, answer);
+    }
+    await (pageToken && !answers.length ? load() : introduce([...byUser.keys()].slice(-PAGE_SIZE)));
     list.replaceChildren(...render([...byUser.values()]));
     more.hidden = !pageToken;
   }
@@ -102,15 +91,13 @@ function openNames(title, content, action) {
   return dialog;
 }
 
-/** Returns all answers as CSV. @param {SheetState} state */
+/** Returns the last answer of each member as CSV. @param {SheetState} state */
 export async function loadCsv(state) {
-  const byUser = new Map();
-  /** @type {string | undefined} */
-  let pageToken;
-  do {
-    pageToken = await state.loadNames(byUser, { pageSize: CSV_PAGE_SIZE, pageToken });
-  } while (pageToken);
-  return csvOf(state.poll.options, [...byUser.values()]);
+  const all = [];
+  for await (const { answers = [] } of pages(`${state.address}/sheet/answers`, { user: state.reader })) {
+    all.push(...answers);
+  }
+  return csvOf(state.poll.options, [...new Map(all.map(answer => [answer.user, answer])).values()]);
 }
 
 /** Shows who has chosen each option. @param {SheetState} state @param {{maySave: boolean, mayRemove: boolean}} rights @returns {Promise<void>} */
@@ -132,7 +119,7 @@ export async function showAnswers(state, rights) {
     }),
   );
   const download = async () => save(new File([await loadCsv(state)], 'answers.csv', { type: 'text/csv' }));
-  const csv = rights.maySave && names && dialogButton('save-csv', t('Save as CSV'), download);
+  const csv = rights.maySave && names && actionButton('save-csv', t('Save as CSV'), download);
   const dialog = openNames(t('sheet|Answers'), names ?? h('p', {}, t('There are no names to show.')), csv);
 }
 
@@ -147,7 +134,7 @@ export async function showUnanswered(state, mayRemind) {
   const { nextReminderTime } = state.poll.sheet;
   const action = nextReminderTime
     ? h('small', {}, t('Next possible reminder: {time}', { time: until(nextReminderTime) }))
-    : dialogButton('remind', t('Send a reminder'), remind);
+    : actionButton('remind', t('Send a reminder'), remind);
   const content = names ?? h('p', {}, t('Everyone has answered.'));
   const dialog = openNames(t('Who hasn’t answered?'), content, names && mayRemind && action);
 }

@@ -14,9 +14,9 @@ import { save } from '../../widgets/download.js';
 import { groupAddress } from '../../widgets/group.js';
 import { actionMenu, menuItem } from '../../widgets/menu.js';
 import { startDraft } from '../compose/composer.js';
-import { keepResultsFresh, optionControls } from '../poll/view.js';
+import { failureText, keepResultsFresh, optionControls } from '../poll/view.js';
 import { nextDraft } from './again.js';
-import { answer, failureText, guardAnswer } from './answer.js';
+import { answer, guardAnswer } from './answer.js';
 import { answerButtons, waitingText } from './buttons.js';
 import { changeList } from './changes.js';
 import { correct } from './correction.js';
@@ -69,17 +69,11 @@ async function saveEvent(index) {
   save(new File([content], 'event.ics', { type: 'text/calendar' }));
 }
 
-/** @param {SheetState} state */
-function eventCard(state) {
-  return showing(
-    h('div', { class: 'sheet-event' }),
-    () => [state.poll.sheet.event, state.poll.sheet.cancelled],
-    ([event, cancelled]) => [
-      cancelled && h('strong', { class: 'sheet-cancelled' }, icon('block'), t('Cancelled')),
-      event && h('div', {}, eventLines(event)),
-    ],
-  );
-}
+/** @param {Record<string, any>} sheet */
+const eventCard = ({ event, cancelled }) => [
+  cancelled && h('strong', { class: 'sheet-cancelled' }, icon('block'), t('Cancelled')),
+  event && h('div', {}, eventLines(event)),
+];
 
 /** @param {SheetState} state @param {number} position @param {string} [lang] */
 function optionRow(state, position, lang) {
@@ -261,12 +255,13 @@ function answerForm(state, post) {
     saveBar.scrollIntoView({ block: 'nearest' });
   }
 
+  const facts = () => ({ event: state.poll.sheet.event, cancelled: state.poll.sheet.cancelled });
   const onkeydown = (/** @type {KeyboardEvent} */ { key }) => (isBrowsing = key.startsWith('Arrow'));
   const onpointerdown = () => (isBrowsing = false);
   const form = h(
     'form',
     { class: 'poll sign-up-sheet', onsubmit, onchange, onkeydown, onpointerdown },
-    eventCard(state),
+    showing(h('div', { class: 'sheet-event' }), facts, eventCard),
     changeList(state),
     options,
     buttons,

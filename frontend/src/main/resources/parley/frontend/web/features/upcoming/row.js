@@ -14,20 +14,19 @@ import { eventLines, timeText } from '../sheet/event.js';
 import { importSheet } from '../sheet/register.js';
 
 /** @typedef {import('../../store/ballot.js').Poll} Poll */
-/** @typedef {Record<string, any>} Entry a ListUpcomingResponse.Entry of parley.proto, without what its sheet says */
+/** @typedef {Record<string, any>} Entry a ListUpcomingResponse.Entry of parley.proto */
 
 /** A sheet with more options is answered on its post. */
 const BUTTONS_MAX = 6;
 
-/** @param {Entry} entry */
-export const keyOf = ({ index, series }) => (series ? `${series.id}.${series.number ?? 0}` : String(index));
-
 /** Returns all that a {@link row} does not follow by itself. @param {Entry} entry @returns {Entry} */
 export function outlineOf(entry) {
-  const poll = polls.get(entry.index);
+  const { index, author, group, title, series, publishTime, organizes } = entry;
+  const id = series ? `${series.id}.${series.number ?? 0}` : index;
+  const poll = polls.get(index);
   const { event, cancelled } = poll?.sheet ?? entry;
   const hasButtons = poll && !(poll.multiple || poll.ended || cancelled) && poll.options.length <= BUTTONS_MAX;
-  return { ...entry, event, cancelled, hasButtons };
+  return { id, index, author, group, title, series, publishTime, organizes, event, cancelled, hasButtons };
 }
 
 /** @param {Entry} entry @param {SheetState} state */
@@ -75,25 +74,26 @@ function seriesMenu({ series: date, organizes, cancelled, publishTime, event }, 
   if (!(date && organizes && Date.parse(event?.startTime ?? '') > Date.now())) {
     return undefined;
   }
-  const isPosted = Boolean(state);
-  /** @param {string} action @param {string} picture @param {string} label @param {(series: typeof import('../sheet/series.js')) => Promise<unknown>} work */
-  const item = (action, picture, label, work) =>
-    menuItem(action, picture, label, async () => work((await importSheet()).series));
-  const skip = isPosted
-    ? item('skip-date', 'block', t('Cancel event'), it => it.cancelPosted(date))
-    : item('skip-date', 'block', t('Skip this date'), it => it.skip(date));
-  return actionMenu(
-    isPosted || publishTime
-      ? null
-      : item('resume-series', 'play', t('Resume the series'), it => it.update(date, { resume: true })),
-    cancelled ? null : item('change-date', 'write', t('Change this date'), it => it.change(date, false, state?.poll)),
-    item('change-following', 'calendar', t('Change this and all following'), it => it.change(date, true)),
-    cancelled ? null : skip,
-    cancelled && !isPosted
-      ? item('restore-date', 'check', t('Bring this date back'), it => it.update(date, { skipped: false }))
-      : null,
-    item('end-series', 'remove', t('End the series'), it => it.end(date)),
+  /** @type {[string, string, string, (series: typeof import('../sheet/series.js')) => unknown, unknown][]} the action, icon, label, effect and condition */
+  const tools = [
+    ['resume-series', 'play', t('Resume the series'), it => it.update(date, { resume: true }), !(state || publishTime)],
+    ['change-date', 'write', t('Change this date'), it => it.change(date, false, state?.poll), !cancelled],
+    ['change-following', 'calendar', t('Change this and all following'), it => it.change(date, true), true],
+    ['skip-date', 'block', t('Cancel event'), it => it.cancelPosted(date), state && !cancelled],
+    ['skip-date', 'block', t('Skip this date'), it => it.skip(date), !state && !cancelled],
+    [
+      'restore-date',
+      'check',
+      t('Bring this date back'),
+      it => it.update(date, { skipped: false }),
+      !state && cancelled,
+    ],
+    ['end-series', 'remove', t('End the series'), it => it.end(date), true],
+  ];
+  const items = tools.map(([action, picture, label, work, isOffered]) =>
+    isOffered ? menuItem(action, picture, label, async () => work((await importSheet()).series)) : null,
   );
+  return actionMenu(...items);
 }
 
 /** @param {Entry} entry @param {string | false} audience */
@@ -116,7 +116,7 @@ function laterLines({ title, event = {}, cancelled, publishTime }, audience) {
 export function row(entry, inGroup) {
   const { index, author, group, title, event, organizes, cancelled } = entry;
   const audience = !inGroup && (group ? titleOf(groupNamed(group)) : author);
-  const look = { 'data-upcoming': keyOf(entry), tabindex: '-1' };
+  const look = { 'data-upcoming': entry.id, tabindex: '-1' };
   const poll = /** @type {Poll | undefined} */ (polls.get(index));
   if (!poll) {
     return h('article', { class: 'upcoming later', ...look }, laterLines(entry, audience), seriesMenu(entry));

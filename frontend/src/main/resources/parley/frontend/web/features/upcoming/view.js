@@ -8,7 +8,7 @@ import { isGone, loadPosts, polls } from '../../store/posts.js';
 import { keepFresh } from '../../store/scheduler.js';
 import { call, knownAt, path, query } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
-import { h, setChildren, showing } from '../../widgets/dom.js';
+import { h, setRows, showing } from '../../widgets/dom.js';
 import { calendarParts } from './calendar.js';
 import { newestSheet, noteUpcoming } from './link.js';
 import { outlineOf, row } from './row.js';
@@ -26,40 +26,24 @@ async function loadPage(filter) {
   const address = path`/v1/users/${me()}/upcoming` + query({ withSeries: true, withPolls: true, ...filter });
   const [page] = await Promise.all([call('GET', address), groupsKnown()]);
   /** @type {Entry[]} */
-  const listed = page.entries ?? [];
+  const entries = page.entries ?? [];
   if (!filter.group) {
-    noteUpcoming(listed.length > 0, knownAt(page));
+    noteUpcoming(entries.length > 0, knownAt(page));
   }
-  const entries = listed.map(
-    ({ index, author, group, title, series, publishTime, organizes, event, cancelled, poll }) => {
-      if (poll) {
-        learnPoll(index, poll, knownAt(page));
-      }
-      return { index, author, group, title, series, publishTime, organizes, event, cancelled };
-    },
-  );
+  for (const { index, poll } of entries.filter(({ poll }) => poll)) {
+    learnPoll(index, poll, knownAt(page));
+  }
   await loadPosts(entries.filter(isMissing).map(({ index }) => index)); // the reader may have regained her access
   return { ...page, entries: entries.filter(({ group }) => !filter.group || group === filter.group) };
 }
 
-/** Creates the rows of a page. Only those that change are drawn again. @param {() => Page} page @param {boolean} inGroup */
+/** @param {() => Page} page @param {boolean} inGroup */
 function rowList(page, inGroup) {
   const list = h('div', { class: 'list' });
-  /** @type {Map<string, HTMLElement>} by the JSON of their outlines */
-  let rows = new Map();
-  const select = () =>
-    page()
-      .entries.filter(entry => !isMissing(entry))
-      .map(outlineOf);
+  const select = () => page().entries.flatMap(entry => (isMissing(entry) ? [] : [outlineOf(entry)]));
   return follow(list, select, outlines => {
-    const focused = list.contains(document.activeElement) && document.activeElement?.closest('article');
-    rows = new Map(outlines.map(it => [JSON.stringify(it), rows.get(JSON.stringify(it)) ?? row(it, inGroup)]));
-    setChildren(list, [...rows.values()]);
-    list.hidden = !rows.size;
-    if (focused && !focused.isConnected) {
-      const successor = list.querySelector(`[data-upcoming="${focused.dataset.upcoming}"]`);
-      (successor ?? document.querySelector('main h1'))?.focus({ preventScroll: true });
-    }
+    setRows(list, outlines, outline => row(outline, inGroup));
+    list.hidden = !outlines.length;
   });
 }
 
@@ -75,12 +59,8 @@ async function liveList(group) {
     () => [page.entries.every(isMissing) && nothing, page.incomplete && t('Older sign-ups may be missing here.')],
     texts => texts.map(text => text && h('p', { class: 'notice' }, text)),
   );
-  const element = h(
-    'div',
-    {},
-    rowList(() => page, Boolean(group)),
-    notices,
-  );
+  const list = rowList(() => page, Boolean(group));
+  const element = h('div', {}, list, notices);
 
   /** @type {string | undefined} a new sheet. Hosts list it a moment after its post, so one reload may be too early */
   let awaited;
@@ -120,11 +100,7 @@ export async function upcomingView() {
 /** Creates the Events tab of a group. @param {string} group */
 export async function eventsPart(group) {
   const [list, past] = await Promise.all([liveList(group), loadPage({ group, past: true })]);
-  const section = h(
-    'section',
-    { class: 'past-events' },
-    h('h2', {}, t('Past events')),
-    rowList(() => past, true),
-  );
+  const rows = rowList(() => past, true);
+  const section = h('section', { class: 'past-events' }, h('h2', {}, t('Past events')), rows);
   return { content: [list, past.entries.length > 0 && section] };
 }
