@@ -160,14 +160,15 @@ export async function sure(question, explanation, action) {
  * Returns whether the action has succeeded.
  *
  * @param {unknown} question
- * @param {unknown[]} fields
+ * @param {unknown[]} fields a text becomes a paragraph
  * @param {unknown} button
  * @param {(values: any, isOpen: () => boolean) => unknown} action
  */
 export async function ask(question, fields, button, action, look = 'danger', refusal = t('Cancel')) {
   const heading = h('h2', {}, question);
   let outcome = Promise.resolve(false);
-  const element = form([heading, ...fields], button, async values => {
+  const content = fields.map(part => (part && typeof part === 'string' ? h('p', {}, part) : part));
+  const element = form([heading, ...content], button, async values => {
     const running = Promise.resolve(action(values, () => dialog.open));
     outcome = running.then(
       () => true,
