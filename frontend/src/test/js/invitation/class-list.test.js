@@ -26,6 +26,7 @@ for (const [form, content] of Object.entries({
   'with Arabic headings': CLEAN.replace(/.*/, 'البريد الإلكتروني,الاسم,الصف,اللغة'),
   'with a repeated header': CLEAN.replace('eva@', 'Email,Name,Group,Language\neva@'),
   'with names before the addresses': 'Jörg Berg <jo@a.test>;2031b;de\n"Eva Ay" <mailto:eva@a.test>;@choir;Türkçe',
+  'with surnames and first names': 'Berg;Jörg;jo@a.test;2031b;de\nAy;Eva;eva@a.test;choir;tr',
   'with numbered rows': '1,2031b,Jörg Berg,jo@a.test,de\n2,choir,Eva Ay,eva@a.test,tr',
 })) {
   test(`reads a class list ${form}`, async () => {
@@ -59,6 +60,11 @@ test('asks about columns without headings, but not about pasted recipients or a 
   assert.deepEqual(asked('Mia;a@a.test;t@a.test;2031b;choir'), ['address 1,2', 'group 3,4']);
   assert.deepEqual(asked('a@a.test;b@a.test\nc@a.test;d@a.test'), []);
   assert.deepEqual(asked('First name;Last name;Email;Class name\nMia;Berg;a@a.test;2031b'), []);
+});
+
+test('tells first names from a mistyped group', () => {
+  assert.deepEqual(people('Berg;Jo;jo@a.test\nAy;Eva;eva@a.test'), ['jo@a.test|Jo Berg||', 'eva@a.test|Eva Ay||']);
+  assert.deepEqual(people('Berg;2013b;jo@a.test'), ['jo@a.test|Berg|2013b|']);
 });
 
 test('asks about several addresses, names and languages', () => {

@@ -12,7 +12,7 @@ for (const [staff, expected] of [
     const { document } = tab.window;
     // The test's DOM has no modal dialogs.
     Object.getPrototypeOf(document.createElement('dialog')).showModal = () => {};
-    (await tab.load('features/member/manage.js')).manageButton('weber', () => {}).click();
+    (await tab.load('features/member/manage.js')).managePerson('weber', () => {});
     await settle();
     await browser.take().answer({ name: 'weber', standing: 'ADMINISTRATOR', hasPassword: true, staff });
     const menu = document.querySelector('dialog');

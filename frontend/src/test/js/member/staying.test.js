@@ -41,37 +41,7 @@ test('only plain members are made to wait', async () => {
   await browser.take().answer({ users: USERS });
   const request = browser.take();
   assert.match(String(request.url), /\/v1\/users\/eve\/standing$/);
-  assert.equal(request.body.standing, 'WAITING');
-  await request.answer({});
+  assert.deepEqual(request.body, { standing: 'WAITING', ifState: 'MEMBER', ifStaff: false });
+  await request.answer({ reason: 'STATE_CHANGED' }, 412);
   await done;
-});
-
-test('declining a former member is a deletion that can be undone', async () => {
-  const browser = new Browser();
-  const tab = browser.open();
-  const { document } = tab.window;
-  // The test's DOM has no modal dialogs.
-  Object.getPrototypeOf(document.createElement('dialog')).showModal = () => {};
-  (await tab.load('features/member/manage.js')).removeAccount({ name: 'eve' });
-  await settle();
-  await browser.take().answer({ name: 'eve', standing: 'WAITING', wasMember: true });
-  await browser.take().answer({ invitations: [] });
-  assert.match(document.querySelector('dialog').textContent, /Delete the account of.*undo this for seven days/);
-});
-
-test('a request that was approved while the dialog was open is not declined', async () => {
-  const browser = new Browser();
-  const tab = browser.open();
-  const { document } = tab.window;
-  Object.assign(Object.getPrototypeOf(document.createElement('dialog')), { showModal() {}, elements: [] });
-  tab.window.FormData = class {
-    *[Symbol.iterator]() {}
-  };
-  (await tab.load('features/member/manage.js')).removeAccount({ name: 'eve' });
-  await settle();
-  await browser.take().answer({ name: 'eve', standing: 'WAITING' });
-  document.querySelector('dialog form').dispatchEvent(new document.defaultView.Event('submit'));
-  await settle();
-  await browser.take().answer({ name: 'eve' });
-  assert.match(document.querySelector('dialog').textContent, /Decided already/);
 });

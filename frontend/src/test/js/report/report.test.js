@@ -37,6 +37,13 @@ for (const [entry, expected] of [
     },
     'ann changed the settings / All members can create groups. / Rule 1: removed / Rule 3: “Be kind”',
   ],
+  [
+    { action: 'SUSPEND', user: 'bob', losses: { staff: true, links: 30 } },
+    'ann suspended bob / Also lost: staff role and 30 invitation links.',
+  ],
+  [{ action: 'MAKE_MEMBER', user: 'bob', previousState: 'SUSPENDED' }, 'ann ended the suspension of bob'],
+  [{ action: 'MAKE_MEMBER', user: 'bob', previousState: 'FORMER_MEMBER' }, 'ann restored the membership of bob'],
+  [{ action: 'MAKE_MEMBER', user: 'bob' }, 'ann made bob a member'],
   [{ action: 'RESTORE' }, 'The community was restored to an earlier state.'],
   [{ action: 'SIGN_OUT_EVERYBODY' }, 'ann signed everyone out'],
   [{ text: 'did something new', rule: 2 }, 'ann did something new / Rule 2'],

@@ -304,8 +304,8 @@ return performance.getEntriesByType('resource')
   private static String takeLink(Reader administrator) {
     String link = administrator.await("dialog .links").getDomProperty("value");
     administrator.choose("dialog [data-action=close]");
-    administrator.awaitShown("You haven’t copied it yet.");
-    administrator.choose("dialog [data-action=close]");
+    administrator.awaitShown("Discard this link?");
+    administrator.choose(CONFIRM);
     return URI.create(link).getPath();
   }
 

@@ -145,11 +145,11 @@ interface GroupsOnThePage extends Operated {
   private static void keepOutOfHomeAndSearch(Reader tutor, Reader father) throws IOException {
     father.goTo("/groups/class5b?show=settings");
     father.fill("[name=hideFromHome]", " ");
-    father.awaitShown("Your choice was saved.");
+    father.awaitShown("Saved");
     father.assertAccessible();
     father.reload();
     father.fill("[name=notify]", " ");
-    father.awaitShown("Your choice was saved.");
+    father.awaitShown("Saved");
     father.choose("#navigation [href='/']");
     father.awaitRead(List.of("Hello, all"));
     tutor.fill("main textarea", "The bus leaves at eight" + SUBMIT_POST);

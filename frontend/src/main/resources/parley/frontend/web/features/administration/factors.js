@@ -3,26 +3,22 @@ import { list, t } from '../../i18n/translate.js';
 import { meet } from '../../store/people.js';
 import { pages } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
+import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { choice } from '../../widgets/form.js';
 import { nameLabel } from '../../widgets/person.js';
-import { askToChange } from '../standing/dialogs.js';
 import { saveSettings, settingsForm } from './form.js';
 
 /** Returns the names of the administrators and staff whom the requirement would stop. */
 async function officialsWithoutFactor() {
-  const names = new Set();
+  const officials = [];
   for (const filter of [{ standing: 'ADMINISTRATOR' }, { staff: true }]) {
     for await (const { users = [] } of pages('/v1/users', filter)) {
-      meet(users);
-      for (const { name, hasSecondFactor, singleSignOn } of users) {
-        if (!hasSecondFactor && !singleSignOn) {
-          names.add(name);
-        }
-      }
+      officials.push(...users);
     }
   }
-  return [...names];
+  meet(officials);
+  return [...new Set(officials.filter(user => !user.hasSecondFactor && !user.singleSignOn).map(user => user.name))];
 }
 
 /** Returns whether the reader has confirmed. @param {() => Promise<void>} turnOn */
@@ -39,7 +35,7 @@ async function askToRequire(turnOn) {
         h('p', { class: 'caution', 'data-without-factor': true }, list(names.map(name => nameLabel(name)))),
       ]
     : [t('All administrators and staff have one. New ones must add one before they can go on.')];
-  return askToChange(t('Require a second factor?'), effect, t('Require'), turnOn, 'primary');
+  return ask(t('Require a second factor?'), effect, t('Require'), turnOn, 'primary');
 }
 
 /** Creates the form with the switch. */

@@ -90,9 +90,9 @@ function rules() {
 }
 
 const rewording = items => [
-  h('p', {}, t('Suspensions, notifications and the log name a rule by its number. They will show the new text:')),
+  t('Suspensions, notifications and the log name a rule by its number. They will show the new text:'),
   h('ol', { class: 'rules' }, items),
-  h('p', {}, t('If the meaning changes, empty the old rule and add a new one instead.')),
+  t('If the meaning changes, empty the old rule and add a new one instead.'),
 ];
 
 /** Creates what the answering host lacks to keep a closed community secret. */
@@ -106,13 +106,9 @@ async function close(changes, joiners) {
   return ask(
     t('Close the community?'),
     [
-      h(
-        'p',
-        {},
-        t(
+      t(
           'Only members can read from now on. Only an operator can open it again. Programs that don’t sign in stop working.',
         ),
-      ),
       (lockedOut.names.length > 0 || lockedOut.isPart) && passwordOffer(lockedOut, true),
       ...staying,
       joiners === 'EVERYBODY' &&

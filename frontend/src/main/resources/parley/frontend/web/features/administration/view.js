@@ -30,6 +30,11 @@ import { settingsPart, warnings } from './settings.js';
 
 function aboutPart() {
   const { administrators = [], joiners } = community;
+  const people = administrators.map(name => h('li', {}, avatar(name), nameLink(name)));
+  const command = h('code', {}, 'parley member NAME --administrator');
+  const list = people.length
+    ? h('ul', { class: 'administrators' }, people)
+    : h('p', {}, rich('There are none yet. An operator names the first one: {command}', { command }));
   return {
     content: h(
       'div',
@@ -37,24 +42,7 @@ function aboutPart() {
       h('p', { class: 'notice' }, audience(), ' ', JOINERS[joiners]),
       loadRuleNotice(),
       introduction(),
-      h(
-        'section',
-        {},
-        h('h2', {}, t('Administrators')),
-        administrators.length
-          ? h(
-              'ul',
-              { class: 'administrators' },
-              administrators.map(name => h('li', {}, avatar(name), nameLink(name))),
-            )
-          : h(
-              'p',
-              {},
-              rich('There are none yet. An operator names the first one: {command}', {
-                command: h('code', {}, 'parley member NAME --administrator'),
-              }),
-            ),
-      ),
+      h('section', {}, h('h2', {}, t('Administrators')), list),
       noticeLinks(),
     ),
   };
@@ -70,7 +58,7 @@ function requestRow(user) {
   const buttons = requestButtons(user, name, async approves => {
     await reloadMembers([name]);
     if (isDecided()) {
-      return { changed: false };
+      return {};
     }
     return (await (approves ? setStanding(user, 'MEMBER') : removeAccount(user))) && { changed: true };
   });
@@ -94,10 +82,10 @@ function requestRow(user) {
 
 /** Shows the copy of a reported post or message. Administrators cannot open a message's conversation. */
 function copyOf(post, isMessage, deleted) {
-  const [action, label, ask] = isMessage
+  const [action, label, askToRemove] = isMessage
     ? ['remove-message', t('Delete message'), removeMessage]
     : ['remove-post', t('Delete post'), removePost];
-  const remove = async () => (await ask(post)) && settle(post, button, t('Deleted'));
+  const remove = async () => (await askToRemove(post)) && settle(post, button, t('Deleted'));
   const button = actionButton(action, label, remove, { class: 'link danger' });
   const { link, note } = isMessage ? { link: h('span', { class: 'tag' }, t('private message')) } : sourceOf(post);
   const footer = showing(
@@ -168,12 +156,8 @@ function decisionsPart() {
       noteDeleted((await call('GET', '/v1/reports?pageSize=50')).reports);
     }
   });
-  const fresh = h(
-    'button',
-    { 'data-new-posts': '1', hidden: true, onclick: () => tell('redraw') },
-    '↑ ',
-    t('More to decide'),
-  );
+  const more = { 'data-new-posts': '1', hidden: true, onclick: () => tell('redraw') };
+  const fresh = h('button', more, '↑ ', t('More to decide'));
   let listed = toDecide();
   onChange(fresh, toDecide, count => {
     fresh.hidden &&= count <= listed;

@@ -5,10 +5,7 @@ import { cluster } from '../../transport/call.js';
 import { h } from '../../widgets/dom.js';
 import { restoreNotice } from './restore.js';
 
-/**
- * @typedef {{days: number, exists?: boolean, ageSeconds?: string, overdue?: boolean, hasCommand?: boolean,
- *     incrementSeconds?: number, hasDestination?: boolean, uncopiedSeconds?: string, copyOverdue?: boolean}} Backups
- */
+/** @typedef {Record<string, any>} Backups a host's backups, as GetCluster describes them */
 /** @typedef {{backups?: Backups}} Host */
 
 /** @param {Host[]} hosts */
@@ -37,25 +34,18 @@ export function overdueNotice(hosts) {
 
 /** @param {Host[]} hosts */
 export function retentionNotice(hosts) {
-  const count = Math.max(0, ...backupsOf(hosts).map(backups => backups.days));
-  return count
-    ? h(
-        'p',
-        { class: 'muted' },
-        t(
-          '{count, plural, one {What you delete stays in this server’s daily backups for about # day.} other {What you delete stays in this server’s daily backups for about # days.}}',
-          { count },
-        ),
-        backupsOf(hosts).some(backups => backups.incrementSeconds) && [
-          ' ',
-          t('Even a post that you delete after a few minutes can be in the backups.'),
-        ],
-        backupsOf(hosts).some(backups => backups.hasDestination) && [
-          ' ',
-          t('If the server is restored or replaced, it can stay about twice as long.'),
-        ],
-      )
-    : '';
+  const all = backupsOf(hosts);
+  const count = Math.max(0, ...all.map(backups => backups.days));
+  const sentences = [
+    t(
+      '{count, plural, one {What you delete stays in this server’s daily backups for about # day.} other {What you delete stays in this server’s daily backups for about # days.}}',
+      { count },
+    ),
+    all.some(one => one.incrementSeconds) &&
+      t('Even a post that you delete after a few minutes can be in the backups.'),
+    all.some(one => one.hasDestination) && t('If the server is restored or replaced, it can stay about twice as long.'),
+  ];
+  return count ? h('p', { class: 'muted' }, sentences.filter(Boolean).join(' ')) : '';
 }
 
 /** Describes the host whose copy is the most recent. @param {Backups[]} all */

@@ -3,8 +3,8 @@ import { exactly } from '../../base/text.js';
 import { t } from '../../i18n/translate.js';
 import { call } from '../../transport/call.js';
 import { actionButton } from '../../widgets/action.js';
+import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
-import { askToChange } from '../standing/dialogs.js';
 
 /** @typedef {{restoredTime?: string, signingOut?: boolean, signedOut?: boolean}} Restore */
 
@@ -28,7 +28,7 @@ function signOutPart({ signingOut, signedOut }) {
     ),
   ];
   const confirm = () =>
-    askToChange(t('Sign everyone out?'), effects, t('Sign everyone out'), async () => {
+    ask(t('Sign everyone out?'), effects, t('Sign everyone out'), async () => {
       await call('POST', '/v1/restore/sign-out', {});
       part.replaceWith(signOutPart({ signingOut: true }));
     });

@@ -24,18 +24,12 @@ function graph(rates) {
   const highest = Math.max(1, ...rates);
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const line = document.createElementNS('http://www.w3.org/2000/svg', 'polyline');
+  const point = (rate, i) => [WIDTH - ((rates.length - 1 - i) * WIDTH) / (KEPT - 1), HEIGHT * (1 - rate / highest)];
   svg.setAttribute('viewBox', `0 -2 ${WIDTH} ${HEIGHT + 4}`);
   svg.setAttribute('preserveAspectRatio', 'none');
   svg.setAttribute('class', 'graph');
   svg.setAttribute('aria-hidden', 'true');
-  line.setAttribute(
-    'points',
-    rates
-      .map(
-        (rate, i) => `${WIDTH - ((rates.length - 1 - i) * WIDTH) / (KEPT - 1)},${HEIGHT - (rate / highest) * HEIGHT}`,
-      )
-      .join(' '),
-  );
+  line.setAttribute('points', rates.map(point).join(' '));
   svg.append(line);
   return svg;
 }

@@ -43,7 +43,7 @@ function settingsForm(group) {
     const send = () => call('PATCH', path`/v1/groups/${group.name}`, { body: { user: me(), ...changes } });
     if (closed) {
       const effect = t('All members stay. It can never be opened again.');
-      if (!(await askToChange(t('Close this group?'), [effect], t('Close group'), send))) {
+      if (!(await ask(t('Close this group?'), [effect], t('Close group'), send))) {
         return false;
       }
     } else if (Object.keys(changes).length) {
@@ -82,8 +82,7 @@ async function remove(group) {
         t('Nobody can read the group from now on. You can undo this for seven days. Then the following is erased:'),
       ),
       erasedList([groupFacts(group), t('All its posts and files')]),
-      leavers?.element ??
-        h('p', {}, t('Its members stay in the community until an administrator ends their membership.')),
+      leavers?.element ?? t('Its members stay in the community until an administrator ends their membership.'),
       ...eraseNowFields(group.name),
       status,
     ],

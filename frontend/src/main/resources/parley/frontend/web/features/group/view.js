@@ -10,7 +10,7 @@ import { call, path, query } from '../../transport/call.js';
 import { onDemand } from '../../transport/modules.js';
 import { me, token } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
-import { drawCount, h, icon } from '../../widgets/dom.js';
+import { drawCount, h, icon, showing } from '../../widgets/dom.js';
 import { pagedFeed, settle } from '../../widgets/feed.js';
 import { searchForm } from '../../widgets/form.js';
 import { groupAddress, signInNotice } from '../../widgets/group.js';
@@ -131,6 +131,9 @@ function ownPart({ name }) {
   return { feed, content: feed.element };
 }
 
+/** The store has only the reader's own groups. @param {Group} group */
+const present = group => (isMember(groupNamed(group.name)) ? groupNamed(group.name) : group);
+
 /**
  * Returns the tabs that the reader may see.
  *
@@ -140,7 +143,9 @@ function ownPart({ name }) {
  */
 function tabsOf(group, manages) {
   const reads = isMember(group);
-  const requests = [t('Requests'), h('b', { class: 'number', 'data-requests': true })];
+  const badge = h('b', { class: 'number', 'data-requests': true });
+  const count = () => present(group).requestCount;
+  const requests = [t('Requests'), follow(badge, count, now => drawCount(badge, now, 'open'))];
   const search = [icon('search'), h('span', { class: 'unseen' }, t('Search this group'))];
   return [
     { label: t('Posts'), part: reads ? postsPart : outsidePart, isShown: true },
@@ -157,7 +162,6 @@ function tabsOf(group, manages) {
 
 /** @param {{name: string, show?: string, q?: string, place?: object}} parameters */
 export async function groupView({ name: written, show, q = '', place }) {
-  /** @type {[Group, import('../retention/notice.js').Retention | undefined, unknown, unknown]} */
   const [group, retention] = await Promise.all([
     call('GET', path`/v1/groups/${written}`),
     readRetention(written),
@@ -176,7 +180,7 @@ export async function groupView({ name: written, show, q = '', place }) {
       tab.label,
     ),
   );
-  const facts = h('span', { 'data-group-facts': true });
+  const facts = showing(h('span', { 'data-group-facts': true }), () => groupFacts(present(group)), String);
   const element = h(
     'div',
     { class: 'group', 'data-writes-to': isMember(group) && name },
@@ -197,17 +201,6 @@ export async function groupView({ name: written, show, q = '', place }) {
     ),
     tabs.length > 1 && h('nav', { class: 'views', 'aria-label': t('Group') }, links),
     content,
-  );
-
-  follow(
-    element,
-    () => (isMember(groupNamed(name)) ? groupNamed(name) : group),
-    now => {
-      facts.textContent = groupFacts(now);
-      for (const badge of element.querySelectorAll('[data-requests]')) {
-        drawCount(badge, now.requestCount, 'open');
-      }
-    },
   );
   return { ...view, title: titleOf(group), group: name, element };
 }

@@ -1,16 +1,12 @@
 /** The field in which an inviter picks the groups that people also join. */
 import { t } from '../../i18n/translate.js';
 import { administers } from '../../store/community.js';
-import { byTitle, isManager, myGroups } from '../../store/groups.js';
-import { call } from '../../transport/call.js';
+import { allGroups, byTitle, isManager, myGroups } from '../../store/groups.js';
 import { h } from '../../widgets/dom.js';
 import { choice, wrong } from '../../widgets/form.js';
 import { fullName } from '../../widgets/group.js';
 
 /** @typedef {import('../../store/groups.js').Group} Group */
-
-/** Returns the first 1,000 groups. A later one can be picked in its own view. @returns {Promise<Group[]>} */
-const offeredGroups = async () => (await call('GET', '/v1/groups?pageSize=1000')).groups ?? [];
 
 /** Administrators pick any groups, and staff at least one that they manage. @param {Group} [preselected] */
 export function groupPicker(preselected) {
@@ -46,7 +42,7 @@ export function groupPicker(preselected) {
   }
 
   offer(preselected ? [preselected] : []);
-  const ready = Promise.resolve(administers() ? offeredGroups() : myGroups().filter(isManager)).then(
+  const ready = Promise.resolve(administers() ? allGroups() : myGroups().filter(isManager)).then(
     groups => offer(groups.filter(group => group.name !== preselected?.name)),
     error => {
       options.append(h('p', { class: 'problem', role: 'alert' }, error.message));

@@ -12,17 +12,18 @@ import { userLink } from '../../widgets/person.js';
  * @typedef {{number: number, label?: string, state: 'VALID' | 'USED' | 'WITHDRAWN' | 'EXPIRED', used?: number, usedBy?: string[], mailState?: 'QUEUED' | 'SENT' | 'FAILED', emailAddress?: string}} Link
  */
 
+/** @param {number} used @param {number} [total] absent if there is no limit */
+export const usesText = (used, total) =>
+  total
+    ? t('{used} of {total} used', { used, total })
+    : t('{count, plural, one {used # time} other {used # times}}', { count: used });
+
 /** @param {Invitation} invitation @param {Link} link */
 function stateWords({ people }, { state, used = 0 }) {
   if (state !== 'VALID') {
     return { USED: t('link|used'), WITHDRAWN: t('link|withdrawn'), EXPIRED: t('link|expired') }[state];
   }
-  if (!used) {
-    return t('link|not used yet');
-  }
-  return people
-    ? t('{used} of {total} used', { used, total: people })
-    : t('{count, plural, one {used # time} other {used # times}}', { count: used });
+  return used ? usesText(used, people) : t('link|not used yet');
 }
 
 /** Names the users of a link, and its state. @param {Invitation} invitation @param {Link} link */
@@ -49,14 +50,13 @@ const mailWords = ({ mailState, emailAddress }) =>
 function linkRow(invitation, link) {
   const { number, state } = link;
   const label = link.label || t('Link {number}', { number });
+  async function send() {
+    link = await call('DELETE', path`/v1/invitations/${invitation.index}/links/${number}`);
+  }
   async function withdraw() {
-    let after = link;
-    const send = async () => {
-      after = await call('DELETE', path`/v1/invitations/${invitation.index}/links/${number}`);
-    };
-    const effect = h('p', {}, t('This can’t be undone. The other links keep working.'));
+    const effect = t('This can’t be undone. The other links keep working.');
     if (await ask(rich('Withdraw the link “{label}”?', { label }), [effect], t('Withdraw'), send)) {
-      const redrawn = linkRow(invitation, after);
+      const redrawn = linkRow(invitation, link);
       row.replaceWith(redrawn);
       redrawn.focus();
     }

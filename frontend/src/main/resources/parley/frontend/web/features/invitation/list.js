@@ -7,7 +7,7 @@ import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { pagedFeed, settle } from '../../widgets/feed.js';
-import { singleLinks } from './links.js';
+import { singleLinks, usesText } from './links.js';
 
 /** @typedef {Record<string, any> & {index: string}} Invitation an Invitation of parley.proto */
 
@@ -46,9 +46,7 @@ function purpose({ forUser, links: count, people: most }) {
 /** Describes what an invitation is for, how far it is used, and when it ends. @param {Invitation} invitation */
 export function linkWords(invitation) {
   const { by, forUser, links, people, used = 0, groups = [], createTime, endTime, finished, firstLabel } = invitation;
-  const uses = people
-    ? t('{used} of {total} used', { used, total: links * people })
-    : t('{count, plural, one {used # time} other {used # times}}', { count: used });
+  const uses = usesText(used, links * people);
   const end = finished ? t('invitation|ended') : endTime ? t('ends {time}', { time: until(endTime) }) : t('never ends');
   const made = { day: createTime ? dayOf(createTime) : '', user: isOperator(by) ? hostLabel(by) : by };
   return [
@@ -79,8 +77,8 @@ function invitationRow(invitation) {
       : [t('Withdraw'), t('Withdraw this link?')];
   const remove = async () => {
     const effects = [
-      h('p', {}, t('This can’t be undone. People who have joined already stay.')),
-      invitation.firstLabel && h('p', {}, t('The labels are erased.')),
+      t('This can’t be undone. People who have joined already stay.'),
+      invitation.firstLabel && t('The labels are erased.'),
     ];
     if (await ask(question, effects, label, () => withdraw(index, { evenIfFinished: true }))) {
       details?.remove();

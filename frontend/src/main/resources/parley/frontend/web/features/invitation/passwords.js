@@ -14,20 +14,12 @@ const NAMED_MAX = 30;
 
 /** Makes the link for one member. @param {{name: string, singleSignOn?: boolean}} user */
 export async function passwordLink({ name, singleSignOn }) {
+  const title = rich('Make a link for a new password for {user}?', { user: nameLabel(name) });
+  const effect = t('Anyone who opens it can take over this account. Make sure that the right person has asked you.');
   /** @type {import('./sheet.js').Card[]} */
-  let links = [];
-  const isMade = await ask(
-    rich('Make a link for a new password for {user}?', { user: nameLabel(name) }),
-    [
-      h('p', {}, t('Anyone who opens it can take over this account. Make sure that the right person has asked you.')),
-      singleSignOn && unlinkWarning(),
-    ],
-    t('Make link'),
-    async () => {
-      links = await makeLinks({ forUser: name }, { limited: true });
-    },
-  );
-  if (isMade) {
+  const links = [];
+  const make = async () => links.push(...(await makeLinks({ forUser: name }, { limited: true })));
+  if (await ask(title, [effect, singleSignOn && unlinkWarning()], t('Make link'), make)) {
     await handOver(links, t('It works once, for one day.'));
   }
 }
@@ -36,10 +28,8 @@ export async function passwordLink({ name, singleSignOn }) {
 export async function withoutPassword() {
   const names = [];
   let searched = 0;
-  for await (const page of pages('/v1/users')) {
-    /** @type {{users?: {name: string, hasPassword?: boolean}[], nextPageToken?: string}} */
-    const { users = [], nextPageToken } = page;
-    names.push(...users.filter(user => !user.hasPassword).map(user => user.name));
+  for await (const { users = [], nextPageToken } of pages('/v1/users')) {
+    names.push(...users.flatMap((/** @type {Record<string, any>} */ user) => (user.hasPassword ? [] : user.name)));
     if (nextPageToken && ++searched === SEARCHED_PAGES_MAX) {
       return { names, isPart: true };
     }
@@ -54,32 +44,27 @@ export async function withoutPassword() {
  */
 export function passwordOffer({ names, isPart }, isLockedOut = false) {
   const status = h('p', { class: 'status', role: 'status' });
+  const count = names.length;
   async function make() {
     const cards = [];
+    status.textContent = t('{count, plural, one {Making # link…} other {Making # links…}}', { count });
     try {
       for (const forUser of names) {
-        status.textContent = t('{count, plural, one {Making # link…} other {Making # links…}}', {
-          count: names.length,
-        });
         cards.push(...(await makeLinks({ forUser })));
       }
-      status.textContent = t('{count, plural, one {You made # link.} other {You made # links.}}', {
-        count: cards.length,
-      });
+      status.textContent = t('{count, plural, one {You made # link.} other {You made # links.}}', { count });
     } catch (error) {
       status.textContent = t(
         '{count, plural, one {You made only {made} of # link: {reason}} other {You made only {made} of # links: {reason}}}',
-        { count: names.length, made: cards.length, reason: /** @type {Error} */ (error).message },
+        { count, made: cards.length, reason: /** @type {Error} */ (error).message },
       );
     }
     if (cards.length) {
       await handOver(cards, t('Give each person only their own link. It works once, for one day.'));
     }
   }
-  const values = {
-    count: names.length,
-    names: isPart || names.length > NAMED_MAX ? `${names.slice(0, NAMED_MAX).join(', ')}, …` : list(names).join(''),
-  };
+  const named = isPart || count > NAMED_MAX ? `${names.slice(0, NAMED_MAX).join(', ')}, …` : list(names).join('');
+  const values = { count, names: named };
   return h(
     'div',
     { class: 'caution' },

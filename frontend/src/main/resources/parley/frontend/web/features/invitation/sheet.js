@@ -7,7 +7,7 @@ import { openDialog } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { field } from '../../widgets/form.js';
 import { qrCode } from '../../widgets/qr-code.js';
-import { guard, review } from '../../widgets/unsaved.js';
+import { guard } from '../../widgets/unsaved.js';
 
 /**
  * @typedef {object} Card
@@ -183,7 +183,6 @@ export async function handOver(cards, explanation) {
       h('button', { 'data-action': 'close' }, t('Close')),
     ),
   );
-  review();
   let drawn = draw();
 
   // A modal dialog does not break across pages, so the printer gets a copy outside it.

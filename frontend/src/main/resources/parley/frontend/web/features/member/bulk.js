@@ -95,7 +95,7 @@ const ENDING = {
 const RESTORATION = {
   label: t('Restore membership'),
   look: 'primary',
-  fields: () => [h('p', {}, t('They can sign in and post again.'))],
+  fields: () => [t('They can sign in and post again.')],
   change: restoreMembership,
 };
 

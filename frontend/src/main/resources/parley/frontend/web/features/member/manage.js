@@ -1,7 +1,6 @@
 /** The dialogs in which administrators act on one person. */
 import { reportFault } from '../../base/async.js';
 import { tell } from '../../base/events.js';
-import { follow } from '../../base/follow.js';
 import { formatNumber } from '../../base/text.js';
 import { rich, t } from '../../i18n/translate.js';
 import { community, isClosed, refreshCommunity } from '../../store/community.js';
@@ -9,7 +8,7 @@ import { displayName, knownOf, learnMembers, personNamed } from '../../store/peo
 import { call, path, query } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
-import { h, say } from '../../widgets/dom.js';
+import { h, say, showing } from '../../widgets/dom.js';
 import { choice } from '../../widgets/form.js';
 import { nameLabel } from '../../widgets/person.js';
 import { linksForMany, linkWords, withdraw } from '../invitation/list.js';
@@ -121,24 +120,21 @@ function switchStaff(user) {
 
 /** @param {Member} user */
 function promote(user) {
-  const effect = h(
-    'p',
-    {},
+  const effects = [
     t('Administrators let people in, read reports, and delete posts and accounts.'),
-    ' ',
     t('They can take over a member’s account with a link for a new password. They can also suspend you.'),
-  );
+  ];
   const title = rich('Make {name} an administrator?', { name: nameLabel(user.name) });
-  return askToChange(title, [effect], t('Make administrator'), () => setStanding(user, 'ADMINISTRATOR'), 'primary');
+  return askToChange(title, effects, t('Make administrator'), () => setStanding(user, 'ADMINISTRATOR'), 'primary');
 }
 
 /** @param {Member} user */
 function demote(user) {
   const effect = user.staff
     ? t('They stay staff. Their invitations to groups that they manage keep working. Their other links stop working.')
-    : [t('They stay a member.'), ' ', LOSES_LINKS];
+    : `${t('They stay a member.')} ${LOSES_LINKS}`;
   const title = rich('Remove {name} as administrator?', { name: nameLabel(user.name) });
-  return askToChange(title, [h('p', {}, effect)], t('Remove'), () => setStanding(user, 'MEMBER'));
+  return askToChange(title, [effect], t('Remove'), () => setStanding(user, 'MEMBER'));
 }
 
 /** @param {Member} user */
@@ -310,15 +306,11 @@ export function manageButton(name, changed, { label, look = '', isReported } = {
   const note = isReported
     ? h('span', { class: 'tag' }, t('account deleted'))
     : h('p', { class: 'outcome' }, t('Deleted'));
-  const place = h('div', { class: 'parts' });
-  return follow(
-    place,
-    () => knownOf(name).isRemoved,
-    isRemoved => {
-      if (document.activeElement === button) {
-        place.closest('article')?.focus({ preventScroll: true });
-      }
-      place.replaceChildren(isRemoved ? note : button);
-    },
-  );
+  const isRemoved = () => knownOf(name).isRemoved;
+  return showing(h('div', { class: 'parts' }), isRemoved, isGone => {
+    if (document.activeElement === button) {
+      button.closest('article')?.focus({ preventScroll: true });
+    }
+    return isGone ? note : button;
+  });
 }

@@ -23,14 +23,12 @@ const mayWait = ({ standing, staff }) => standing !== 'ADMINISTRATOR' && !staff;
 /** Creates the list of those who stay, and the checkbox `wait` if some of them can be made to wait. */
 export async function stayingFields() {
   const found = [];
-  let isPart = false;
   for await (const user of readers()) {
-    isPart = found.length === LISTED_MAX;
-    if (isPart) {
+    if (found.push(user) > LISTED_MAX) {
       break;
     }
-    found.push(user);
   }
+  const isPart = found.splice(LISTED_MAX).length > 0;
   const names = found.map(user => user.name).join(', ');
   return [
     h('p', { 'data-staying': true }, rich('These people stay, and can read everything: {names}', { names })),

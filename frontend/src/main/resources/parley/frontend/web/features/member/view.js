@@ -1,7 +1,7 @@
 /** The Members view, in which administrators filter and select people. */
 import { inTurn } from '../../base/async.js';
 import { tell } from '../../base/events.js';
-import { follow } from '../../base/follow.js';
+import { changed, follow } from '../../base/follow.js';
 import { dayOf } from '../../base/text.js';
 import { list, t } from '../../i18n/translate.js';
 import { allGroups, byTitle, titleOf } from '../../store/groups.js';
@@ -27,133 +27,121 @@ import { findMembers, isOrdinary, KINDS, loadMembers } from './roster.js';
 /** @typedef {Map<string, import('../../store/groups.js').Group>} Groups */
 
 /** @param {Record<string, string>} parameters @returns {Filter} */
-const filterIn = ({ q, standing, group, noOtherGroup }) => ({
+const filterIn = ({ q, standing, group, noOtherGroup: alone }) => ({
   q,
   standing,
   group,
-  noOtherGroup: Boolean(noOtherGroup),
+  noOtherGroup: Boolean(alone),
 });
 
 /** @param {Member} user */
-const factsOf = ({ createTime, hasPassword, hasSecondFactor }) =>
-  [
-    createTime && t('Joined {day}.', { day: dayOf(createTime) }),
-    createTime && !hasPassword && t('No password.'),
-    hasSecondFactor && t('Has a second factor.'),
-  ]
-    .filter(Boolean)
-    .join(' ');
+const factsOf = ({ createTime, hasPassword, hasSecondFactor }) => [
+  createTime && `${t('Joined {day}.', { day: dayOf(createTime) })} `,
+  createTime && !hasPassword && t('No password.'),
+  hasSecondFactor && t('Has a second factor.'),
+];
 
-/** The members who match one filter. The feed draws only rows near the screen, so the selection is kept here. */
-class MemberList {
+/** @param {Member} user @param {Groups} all @param {Set<string>} selected @param {() => void} managed */
+function memberRow({ name, groups = [] }, all, selected, managed) {
+  const titles = groups.map((/** @type {string} */ name) => h('bdi', {}, titleOf(all.get(name) ?? { name })));
+  /** @param {boolean} isSelected */
+  function select(isSelected) {
+    selected[isSelected ? 'add' : 'delete'](name);
+    changed();
+  }
+  const label = t('Select {name}', { name });
+  const box = h('input', { type: 'checkbox', value: name, 'aria-label': label, onchange: () => select(box.checked) });
+  const state = () => ({ checked: selected.has(name), disabled: name === me() || knownOf(name).isRemoved });
+  const facts = showing(
+    h('small'),
+    () => factsOf(personNamed(name)),
+    sentences => sentences,
+  );
+  const onManaged = () => {
+    select(false);
+    managed();
+  };
+  return h(
+    'article',
+    { class: 'person', 'data-user': name, 'data-member': name, tabindex: '-1' },
+    follow(box, state, now => Object.assign(box, now)),
+    h(
+      'div',
+      { class: 'who' },
+      nameLink(name),
+      standingMark(name),
+      h('small', { 'data-groups': true }, list(titles)),
+      facts,
+    ),
+    manageButton(name, onManaged, { look: 'link' }),
+  );
+}
+
+/** Returns the members whom "Select all" means, and says whom it leaves out. @param {Filter} filter */
+async function allOf(filter) {
+  const isWanted = KINDS.has(filter.standing) ? (/** @type {Member} */ user) => user.name !== me() : isOrdinary;
+  const { users, hasMore } = await findMembers(filter, isWanted);
+  if (hasMore) {
+    say(t('These are only the first {count}.', { count: users.length }));
+  } else if (isWanted === isOrdinary) {
+    say(t('Staff, administrators and suspended accounts are not selected.'));
+  }
+  return users;
+}
+
+/**
+ * Lists the members who match one filter. The feed draws only rows near the screen, so the selection is kept here.
+ *
+ * @param {Filter} filter
+ * @param {Groups} groups
+ * @param {() => void} reload
+ * @param {() => void} managed
+ */
+function memberList(filter, groups, reload, managed) {
   /** @type {Set<string>} */
-  #selected = new Set();
-  #count = h('span', { role: 'status' });
-  #all = actionButton('select-all', t('Select all'), () => this.#toggleAll(), { class: 'link' });
-  #act = actionButton('manage-selection', t('Manage'), () => this.#manage(), { class: 'primary', disabled: true });
+  const selected = new Set();
+  const feed = new Feed({
+    label: t('Members'),
+    nothing: t('Nobody found.'),
+    load: (/** @type {{token?: string}} */ { token }) => loadMembers(filter, token),
+    render: (/** @type {Member} */ user) => memberRow(user, groups, selected, managed),
+    key: (/** @type {Member} */ user) => Number(user.id),
+  });
+  feed.start();
+  keepMembersFresh(feed.element);
 
-  /** @param {Filter} filter @param {Groups} groups @param {() => void} reload @param {() => void} changed */
-  constructor(filter, groups, reload, changed) {
-    this.changed = changed;
-    this.reload = reload;
-    this.filter = filter;
-    this.groups = groups;
-    this.feed = new Feed({
-      label: t('Members'),
-      nothing: t('Nobody found.'),
-      load: (/** @type {{token?: string}} */ { token }) => loadMembers(filter, token),
-      render: (/** @type {Member} */ user) => this.#row(user),
-      key: (/** @type {Member} */ user) => Number(user.id),
-    });
-    this.feed.start();
-    keepMembersFresh(this.feed.element);
-    this.element = h('div', {}, h('div', { class: 'selection' }, this.#all, this.#count, this.#act), this.feed.element);
-  }
-
-  /** @param {Member} user */
-  #row({ name, groups = [] }) {
-    const titles = groups.map((/** @type {string} */ name) => h('bdi', {}, titleOf(this.groups.get(name) ?? { name })));
-    const box = h('input', {
-      type: 'checkbox',
-      value: name,
-      checked: this.#selected.has(name),
-      'aria-label': t('Select {name}', { name }),
-      onchange: () => this.#select(name, box.checked),
-    });
-    follow(
-      box,
-      () => name === me() || knownOf(name).isRemoved,
-      isBarred => box.toggleAttribute('disabled', Boolean(isBarred)),
-    );
-    const changed = () => {
-      this.#select(name, false);
-      this.changed();
-    };
-    const who = [nameLink(name), standingMark(name), h('small', { 'data-groups': true }, list(titles))];
-    return h(
-      'article',
-      { class: 'person', 'data-user': name, 'data-member': name, tabindex: '-1' },
-      box,
-      h(
-        'div',
-        { class: 'who' },
-        who,
-        showing(h('small'), () => factsOf(personNamed(name)), String),
-      ),
-      manageButton(name, changed, { look: 'link' }),
-    );
-  }
-
-  /** @param {string} name @param {boolean} isSelected */
-  #select(name, isSelected) {
-    this.#selected[isSelected ? 'add' : 'delete'](name);
-    this.#drawSelection();
-  }
-
-  async #toggleAll() {
-    if (this.#selected.size) {
-      this.#selected.clear();
-    } else {
-      const isWanted = KINDS.has(this.filter.standing)
-        ? (/** @type {Member} */ user) => user.name !== me()
-        : isOrdinary;
-      const { users, hasMore } = await findMembers(this.filter, isWanted);
-      this.#selected = new Set(users.map(user => user.name));
-      if (hasMore) {
-        say(t('These are only the first {count}.', { count: users.length }));
-      } else if (isWanted === isOrdinary) {
-        say(t('Staff, administrators and suspended accounts are not selected.'));
-      }
+  async function toggleAll() {
+    const users = selected.size ? [] : await allOf(filter);
+    selected.clear();
+    for (const { name } of users) {
+      selected.add(name);
     }
-    this.#drawSelection();
+    changed();
   }
 
-  #drawSelection() {
-    const count = this.#selected.size;
-    this.#count.textContent = count ? t('Selected: {count}', { count }) : '';
-    this.#all.textContent = count ? t('Select none') : t('Select all');
-    this.#act.disabled = !count;
-    for (const box of this.element.querySelectorAll('article input')) {
-      box.checked = this.#selected.has(box.value);
-    }
-  }
-
-  async #manage() {
-    const users = [...this.#selected].map(personNamed).filter(user => !user.isRemoved);
-    const actions =
-      this.filter.standing === 'PENDING'
-        ? PENDING_ACTIONS
-        : bulkActions(users, [...this.groups.values()], this.groups.get(this.filter.group ?? ''));
-    const buttons = Object.entries(actions).map(([value, { label, look }]) =>
-      menuButton(value, label, !look && 'danger'),
-    );
+  async function manage() {
+    const users = [...selected].map(personNamed).filter(user => !user.isRemoved);
+    const shown = groups.get(filter.group ?? '');
+    const actions = filter.standing === 'PENDING' ? PENDING_ACTIONS : bulkActions(users, [...groups.values()], shown);
+    const buttons = Object.entries(actions).map(([key, { label, look }]) => menuButton(key, label, !look && 'danger'));
     const action = actions[await choose(t('Members'), buttons)];
     if (action && (await confirmFor(action, users))) {
       tell('outdated');
-      this.reload();
-      this.changed();
+      reload();
+      managed();
     }
   }
+
+  const all = actionButton('select-all', '', toggleAll, { class: 'link' });
+  const status = h('span', { role: 'status' });
+  const button = actionButton('manage-selection', t('Manage'), manage, { class: 'primary' });
+  const size = () => selected.size;
+  const bar = follow(h('div', { class: 'selection' }, all, status, button), size, count => {
+    status.textContent = count ? t('Selected: {count}', { count }) : '';
+    all.textContent = count ? t('Select none') : t('Select all');
+    button.disabled = !count;
+  });
+  return { feed, element: h('div', {}, bar, feed.element) };
 }
 
 /**
@@ -217,7 +205,7 @@ export function membersPart(parameters) {
           draw(wanted);
           results.focus();
         };
-        const members = new MemberList(wanted, groups, reload, drawPending);
+        const members = memberList(wanted, groups, reload, drawPending);
         results.replaceChildren(members.element);
         keepForSearch(wanted);
         return members.feed.ready;

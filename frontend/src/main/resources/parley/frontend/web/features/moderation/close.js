@@ -13,7 +13,7 @@ import { choice } from '../../widgets/form.js';
 export function closeReport(index, isActedOn) {
   const radio = { type: 'radio', name: 'result' };
   const fields = [
-    h('p', {}, t('This erases the report and its copies. It deletes no post or message.')),
+    t('This erases the report and its copies. It deletes no post or message.'),
     h(
       'fieldset',
       { class: 'stacked' },

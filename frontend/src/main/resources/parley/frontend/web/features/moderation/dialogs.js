@@ -167,15 +167,10 @@ export function ruleField(hint) {
 
 /** Deletes another member's post. Returns whether it is gone. */
 export async function removePost({ author, index }) {
-  const isGone = await ask(
-    rich('Delete this post by {name}?', { name: nameLabel(author) }),
-    [
-      h('p', {}, t('This deletes the post for everyone. It can’t be undone. The author gets a notification.')),
-      ruleField(t('The author sees the rule, but not your name.')),
-    ],
-    t('Delete'),
-    ({ rule }) => deletePost({ author, index }, rule),
-  );
+  const title = rich('Delete this post by {name}?', { name: nameLabel(author) });
+  const effect = t('This deletes the post for everyone. It can’t be undone. The author gets a notification.');
+  const reason = ruleField(t('The author sees the rule, but not your name.'));
+  const isGone = await ask(title, [effect, reason], t('Delete'), ({ rule }) => deletePost({ author, index }, rule));
   if (isGone) {
     afterDeletion({ author, index });
   }
@@ -186,7 +181,7 @@ export async function removePost({ author, index }) {
 export async function removeMessage({ author, index }) {
   const isGone = await ask(
     rich('Delete this message by {name}?', { name: nameLabel(author) }),
-    [h('p', {}, t('This deletes the message for everyone in its conversation. It can’t be undone.')), ruleField()],
+    [t('This deletes the message for everyone in its conversation. It can’t be undone.'), ruleField()],
     t('Delete'),
     ({ rule }) => unlessGone(call('DELETE', path`/v1/users/${author}/messages/${index}` + query({ rule }))),
   );

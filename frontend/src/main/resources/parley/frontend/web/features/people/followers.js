@@ -37,7 +37,7 @@ function requestRow(user) {
 export function followerRow(user) {
   async function remove() {
     const question = rich('Remove {user} from your followers?', { user: nameLabel(user.name) });
-    const effect = h('p', {}, t('They can no longer read your followers-only posts. They won’t be notified.'));
+    const effect = t('They can no longer read your followers-only posts. They won’t be notified.');
     const action = () => call('DELETE', path`/v1/users/${me()}/followers/${user.name}`);
     if (await ask(question, [effect], t('Remove'), action)) {
       settle(user, menu, t('follower|Removed'));

@@ -20,18 +20,17 @@ const LISTED_MAX = 1_000;
 const UNFOLDED_MAX = 5;
 
 /** @param {string} name */
-const confirmation = name =>
-  h(
-    'div',
-    {},
-    h('p', { class: 'caution' }, t('This can’t be undone, and no one can use the name again.')),
-    field(
-      rich('Type {name} to confirm.', { name }),
-      disposable(
-        h('input', { name: 'name', autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false', dir: 'ltr' }),
-      ),
-    ),
-  );
+function confirmation(name) {
+  const input = h('input', {
+    name: 'name',
+    autocomplete: 'off',
+    autocapitalize: 'none',
+    spellcheck: 'false',
+    dir: 'ltr',
+  });
+  const warning = h('p', { class: 'caution' }, t('This can’t be undone, and no one can use the name again.'));
+  return h('div', {}, warning, field(rich('Type {name} to confirm.', { name }), disposable(input)));
+}
 
 /** Throws unless the reader has typed the name. @param {Values} values @param {string} name */
 export function requireTyped(values, name) {

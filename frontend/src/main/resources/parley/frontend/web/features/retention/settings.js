@@ -32,11 +32,7 @@ async function totals(days, group) {
       {},
       lines.filter(Boolean).map(line => h('li', {}, line)),
     ),
-    h(
-      'p',
-      {},
-      t('The server’s time is {time}. If that is wrong, have it corrected first.', { time: exactly(preview.now) }),
-    ),
+    t('The server’s time is {time}. If that is wrong, have it corrected first.', { time: exactly(preview.now) }),
   ];
 }
 

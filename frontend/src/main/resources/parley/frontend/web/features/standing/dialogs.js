@@ -12,7 +12,7 @@ import { restoreMembership } from './changes.js';
 export const isStateChanged = error => error.reason === 'STATE_CHANGED';
 
 /**
- * Works as {@link ask}, and takes texts as paragraphs. If the state that the dialog shows has changed, another attempt
+ * Works as {@link ask}. But if the state that the dialog shows has changed, another attempt
  * would fail again. So the dialog closes, and the control that opened it gets the error.
  *
  * @param {unknown} question
@@ -23,26 +23,21 @@ export const isStateChanged = error => error.reason === 'STATE_CHANGED';
  */
 export async function askToChange(question, fields, button, action, look) {
   let refusal;
-  const content = fields.map(part => (typeof part === 'string' ? h('p', {}, part) : part));
   /** @type {typeof action} */
   const attempt = (values, isOpen) =>
     action(values, isOpen).catch(error => {
       refusal = isStateChanged(error) && error;
       return refusal || Promise.reject(error);
     });
-  const isDone = await ask(question, content, button, attempt, look);
+  const isDone = await ask(question, fields, button, attempt, look);
   return refusal ? Promise.reject(refusal) : isDone;
 }
 
 /** @param {{name: string}} user */
-export const readmit = user =>
-  askToChange(
-    nameLabel(user.name),
-    [t('They can sign in and post again.')],
-    t('Restore membership'),
-    () => restoreMembership(user),
-    'primary',
-  );
+export function readmit(user) {
+  const effect = t('They can sign in and post again.');
+  return askToChange(nameLabel(user.name), [effect], t('Restore membership'), () => restoreMembership(user), 'primary');
+}
 
 /** Creates a button for {@link choose}. @param {string} value @param {unknown} label @param {string | false} [look] */
 export const menuButton = (value, label, look) => h('button', { value, class: look, 'data-action': value }, label);
@@ -62,27 +57,22 @@ export function choose(label, buttons, ...above) {
  * @returns {HTMLElement}
  */
 export function requestButtons(item, name, decide) {
-  /** @param {boolean} approves @param {string} success */
-  const send = (approves, success) =>
-    act(buttons, async () => {
-      const answer = await decide(approves).catch(error =>
-        isStateChanged(error) ? { changed: false } : Promise.reject(error),
-      );
-      if (answer) {
-        settle(item, buttons, answer.changed ? success : t('Decided already'));
-        tell('outdated');
-      }
-    });
+  /** @param {boolean} approves */
+  async function send(approves) {
+    const answer = await decide(approves).catch(error => (isStateChanged(error) ? {} : Promise.reject(error)));
+    if (answer) {
+      const outcome = approves ? t('Approved') : t('Declined');
+      settle(item, buttons, 'changed' in answer && answer.changed ? outcome : t('Decided already'));
+      tell('outdated');
+    }
+  }
+  const decline = { 'aria-label': t('Decline {name}', { name }) };
+  const approve = { 'aria-label': t('Approve {name}', { name }), class: 'primary' };
   const buttons = h(
     'div',
     { class: 'buttons' },
-    actionButton('decline', t('Decline'), () => send(false, t('Declined')), {
-      'aria-label': t('Decline {name}', { name }),
-    }),
-    actionButton('approve', t('Approve'), () => send(true, t('Approved')), {
-      'aria-label': t('Approve {name}', { name }),
-      class: 'primary',
-    }),
+    actionButton('decline', t('Decline'), () => act(buttons, () => send(false)), decline),
+    actionButton('approve', t('Approve'), () => act(buttons, () => send(true)), approve),
   );
   return item.outcome ?? buttons;
 }
