@@ -1,7 +1,6 @@
 /** An administrator's tab, and a host that answers from a table. */
 import { Browser, settle } from '../browser.js';
 import { memberIn } from '../forms.js';
-import '../views.js';
 
 export const STATE_CHANGED = [{ reason: 'STATE_CHANGED' }, 412];
 
@@ -15,9 +14,12 @@ export async function office(modules, host = {}) {
   const member = memberIn(tab);
   const { document } = tab.window;
   const create = document.createElement;
-  // The test's DOM has no default type for a field.
-  document.createElement = tag => Object.assign(create(tag), tag === 'input' && { value: '' });
+  // The test's DOM has no layout, and lacks these properties.
+  const getBoundingClientRect = () => ({ top: 100, bottom: 200, left: 100, right: 200 });
+  document.createElement = tag =>
+    Object.assign(create(tag), { getBoundingClientRect }, { input: { value: '' }, dialog: { open: true } }[tag]);
   Object.assign(tab.window, { Blob });
+  Object.assign(document.documentElement.dataset, { pictureTypes: 'image/png' });
   const page = await tab.load('store/community.js', ...modules);
   const users = [];
   const community = { standing: 'ADMINISTRATOR', readers: 'MEMBERS', joiners: 'APPROVED', messages: 'ALLOWED' };
