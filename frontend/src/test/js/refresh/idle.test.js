@@ -11,6 +11,8 @@ const home = async tab => (await tab.load('features/timeline/home.js')).homeView
 const thread = async tab => (await tab.load('features/thread/view.js')).threadView({ index: '7' });
 /** @type {View} */
 const everyone = async tab => (await tab.load('features/timeline/views.js')).publicView({});
+/** @type {View} */
+const hashtag = async tab => (await tab.load('features/tags/views.js')).tagView({ tag: 'trip' });
 
 /** A tab with a poll in view, and its host. Ann manages a group with an unread post, and has an unread announcement. */
 class IdleTab {
@@ -25,8 +27,8 @@ class IdleTab {
   isBusy = false;
 
   /** Opens a view, and waits until it is idle. @param {View} view */
-  static async open(view, { isBusy = false, hasStream = true } = {}) {
-    const page = Object.assign(new IdleTab(), { isBusy });
+  static async open(view, { hasStream = true, ...state } = {}) {
+    const page = Object.assign(new IdleTab(), state);
     page.tab = page.browser.open();
     const { document } = page.tab.window;
     Object.assign(page.tab.window, { requestAnimationFrame() {}, matchMedia: () => ({}) });
@@ -84,6 +86,7 @@ class IdleTab {
     const list = { posts, cursor: String(this.cursor) };
     const lists = {
       'posts:batchGet': list,
+      'posts:search': list,
       home: list,
       posts: list,
       thread: { post: posts[0] },
@@ -117,6 +120,24 @@ for (const options of [{ isBusy: false }, { isBusy: true }, { hasStream: false }
       }
     }
   });
+}
+
+for (const [list, view] of Object.entries({ 'a polling list': everyone, 'a list without polling': hashtag })) {
+  for (const options of [{ isBusy: false }, { isBusy: true }, { hasStream: false }]) {
+    test(`a deletion leaves ${list} within 30 s, in each second of a round: ${JSON.stringify(options)}`, async () => {
+      const posts = Array.from({ length: 29 }, (_, at) => ({ index: String(99 - at), author: 'bob', text: `<${at}>` }));
+      const page = await IdleTab.open(view, { ...options, posts });
+      // Each step is one second longer than a round, and than a skipped one after it.
+      while (posts.length) {
+        assert.ok(page.text.includes(posts[0].text));
+        const { text } = posts.shift();
+        page.cursor++;
+        await page.run(30);
+        assert.ok(!page.text.includes(text), text);
+        await page.run(options.isBusy === false ? 14 : 0);
+      }
+    });
+  }
 }
 
 test('one call brings a quiet list its new posts and its numbers', async () => {

@@ -49,11 +49,14 @@ export const displayName = name => people.get(name)?.displayName || name;
 export const metNames = () => people.keys().reverse();
 
 /** Stores the names and pictures of users that were loaded without a viewer. @param {Record<string, any>[]} [users] */
-export function meet(users = []) {
-  for (const { name, displayName, picture, staff } of users) {
-    people.put(name, { ...people.get(name), name, displayName, picture, staff }, people.knownAt(name) || tick());
+export function meet(users = [], at = tick()) {
+  for (const { name, displayName, picture, staff } of users.filter(user => at >= people.knownAt(user.name))) {
+    people.amend(name, { name, displayName, picture, staff }, at);
   }
 }
+
+/** Stores the reader's Relationship to a person. @param {string} name @param {object} relationship @param {number} [at] */
+export const learnRelationship = (name, relationship, at) => people.amend(name, { name, relationship }, at);
 
 /** Stores users that were loaded with the reader as their viewer. @param {object} response @param {Person[]} [users] */
 export function learnPeople(response, users = []) {

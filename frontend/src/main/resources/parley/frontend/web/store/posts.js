@@ -99,6 +99,10 @@ export const isGone = ({ index, author, boost }) =>
 export const isMutedSince = ({ author, boost, at }) =>
   [author, boost?.user ?? author].some(name => (knownOf(name).mutedAt ?? 0) > at);
 
+/** Returns whether a new mute hides an announcement. Anybody can manage a group, so only those of groups. @param {Entry} entry */
+export const isSilenced = entry =>
+  Boolean(entry.group) && isMutedSince(entry) && !knownOf(entry.author).muteKeepsNotifications;
+
 /** Splits off a post's boost, poll and quoted post, which have rows of their own. @param {Post} post @param {number} at */
 function rowOf({ boost, quote, poll, ...post }, at, hasCounts = false) {
   if (poll && (hasCounts || !polls.get(post.index))) {
@@ -123,9 +127,12 @@ function rowOf({ boost, quote, poll, ...post }, at, hasCounts = false) {
  */
 export function learnPosts(response, listed = response.posts ?? []) {
   const at = knownAt(response);
-  meet(response.users);
+  meet(response.users, at);
   return /** @type {Post[]} */ (listed).map(post => {
     posts.put(post.index, rowOf(post, at, true), at);
+    if (posts.get(post.index)?.lacksCounts) {
+      outdate(post.index); // a later response has quoted it, and has overtaken this one
+    }
     return entryOf(post, at);
   });
 }
@@ -139,11 +146,12 @@ export function learnText(post, at = tick()) {
   const known = posts.get(post.index);
   if (!known || (known.isGone && !post.isLive)) {
     // A new post has no likes yet. An older one needs its counts, and every quote its state.
-    posts.put(post.index, { ...row, isOutdated: post.isLive && Boolean(post.boost || Number(post.quoteOf)) }, at);
-  } else if (!known.isGone && rank(post) >= rank(known)) {
-    const isHidden = isHiddenAuthor(known, posts.knownAt(post.index));
-    const isSame = rank(post) === rank(known) && !isHidden;
-    posts.put(post.index, { ...known, ...editableOf(post) }, isSame ? posts.knownAt(post.index) : at);
+    const isOutdated = post.isLive && Boolean(post.boost || Number(post.quoteOf));
+    posts.put(post.index, { ...row, isOutdated, lacksCounts: !post.isLive }, at);
+  } else if (!known.isGone && (rank(post) > rank(known) || isHiddenAuthor(known, posts.knownAt(post.index)))) {
+    posts.put(post.index, { ...known, ...editableOf(post) }, at);
+  } else if (!known.isGone && at >= posts.knownAt(post.index) && rank(post) === rank(known)) {
+    posts.amend(post.index, editableOf(post), at);
   }
   return entryOf(post, at);
 }

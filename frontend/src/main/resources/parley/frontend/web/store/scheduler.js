@@ -106,6 +106,9 @@ async function attend(job) {
       reportFault(error); // the next round asks again, and the page's header shows connection problems
     }
     job.isBusy = false;
+    if (job.at < began.write) {
+      setTimeout(run); // the reader has written meanwhile
+    }
   }
 }
 

@@ -1,6 +1,6 @@
 /** The rules that all kinds of rows in the store share. */
 import { reportFault } from '../base/async.js';
-import { hear } from '../base/events.js';
+import { hear, onDocument } from '../base/events.js';
 import { changed } from '../base/follow.js';
 import { tick } from '../transport/call.js';
 import { began } from './scheduler.js';
@@ -20,8 +20,8 @@ export class Table {
   #slots = new Map();
   /** @type {Map<string, number>} when rows were last requested */
   #asked = new Map();
-  /** @type {string[]} */
-  #wanted = [];
+  /** @type {Set<string>} */
+  #wanted = new Set();
   /** Earlier responses were for another reader. */
   #since = 0;
   #load;
@@ -33,9 +33,11 @@ export class Table {
       session: () => {
         this.#slots.clear();
         this.#asked.clear();
+        this.#wanted.clear();
         this.#since = tick();
       },
     });
+    onDocument(['visibilitychange'], () => this.#loadWanted());
   }
 
   /** @param {string} key */
@@ -62,17 +64,37 @@ export class Table {
   }
 
   /**
+   * Stores some fields of a row. Its tick stays, so a response that is on its way still brings the other fields.
+   *
+   * @param {string} key
+   * @param {Partial<Row>} fields
+   */
+  amend(key, fields, at = tick()) {
+    if (at >= this.#since) {
+      const row = /** @type {Row} */ ({ ...this.get(key), ...fields });
+      this.put(key, row, Math.max(this.knownAt(key), this.#since));
+    }
+  }
+
+  /**
    * Requests a row, together with all others that the present task wants. A view may call this whenever it draws: a row
-   * is requested once in a round, unless it is `isOutdated` anew.
+   * is requested once in a round, unless it is `isOutdated` anew. A hidden tab waits until it is shown.
    *
    * @param {string} key
    */
   want(key, isOutdated = false) {
     if (isOutdated || (this.#asked.get(key) ?? -1) < began.round) {
       keepNewest(this.#asked, key, tick(), ROWS_MAX);
-      if (this.#wanted.push(key) === 1) {
-        setTimeout(() => this.load(this.#wanted.splice(0)).catch(reportFault)); // the next round asks again
+      if (this.#wanted.add(key).size === 1) {
+        setTimeout(() => this.#loadWanted());
       }
+    }
+  }
+
+  #loadWanted() {
+    if (!document.hidden) {
+      this.load([...this.#wanted]).catch(reportFault); // the next round asks again
+      this.#wanted.clear();
     }
   }
 

@@ -12,16 +12,7 @@ import { avatar, nameLink } from '../../widgets/person.js';
 import { isRead, markRead } from './unread.js';
 
 /** @typedef {import('./unread.js').Post} Post */
-
-/**
- * @typedef {object} Receipts
- * @property {number} [memberCount]
- * @property {number} [readCount]
- * @property {boolean} [partial]
- * @property {number} [unusedInvitationCount]
- * @property {{name: string}[]} [unread]
- * @property {string} [nextPageToken]
- */
+/** @typedef {Record<string, any> & {unread?: {name: string}[]}} Receipts a page of read receipts, as in parley.proto */
 
 const PAGE_SIZE = 50;
 
@@ -42,11 +33,9 @@ function showUnread(post, first) {
   const people = h('ul', { class: 'not-read' });
   let token = first.nextPageToken;
   const more = actionButton('more-unread', t('Show more'), async () => {
-    const asked = token;
-    const page = await load(post, PAGE_SIZE, asked);
-    if (asked === token) {
-      add(page)[0]?.querySelector('a').focus();
-    }
+    add(await load(post, PAGE_SIZE, token))[0]
+      ?.querySelector('a')
+      .focus();
   });
   /** @param {Receipts} page */
   function add({ unread = [], nextPageToken }) {
@@ -95,12 +84,7 @@ function forAuthor(row, post) {
       draw(await load(post, 1).catch(() => undefined)); // a click on the button shows the error
     }
   });
-  follow(
-    row,
-    () => answerCount(),
-    () => observer.observe(row),
-  ); // about once a minute
-  return row;
+  return follow(row, answerCount, () => observer.observe(row)); // about once a minute
 }
 
 /** @param {HTMLElement} row @param {Post} post */

@@ -7,7 +7,7 @@ import { rich } from '../../i18n/translate.js';
 import { access, community, communityKnown } from '../../store/community.js';
 import { groupNamed, saveChoices } from '../../store/groups.js';
 import { introduce } from '../../store/people.js';
-import { isGone, learnPosts, postOf } from '../../store/posts.js';
+import { isGone, isSilenced, learnPosts, postOf } from '../../store/posts.js';
 import { everyMinute } from '../../store/scheduler.js';
 import { keepNewest } from '../../store/table.js';
 import { call, path, query } from '../../transport/call.js';
@@ -30,8 +30,6 @@ const REMEMBERED_MAX = 100;
 let current;
 /** @type {Map<string, {version: string, isRead: boolean}>} by index */
 const known = new Map();
-/** Grows with each change of reader. */
-let session = 0;
 /** Whether the announcements reload within a minute. */
 let isStale = false;
 
@@ -45,7 +43,7 @@ const remembered = () => recall(`announced.${me()}`) ?? [];
 export const isRead = post => remembered().includes(versionOf(post)) || known.get(post.index)?.isRead;
 
 /** Returns the announcements that were posted or corrected in the last seven days. */
-export const currentAnnouncements = () => (current ?? []).filter(post => !isGone(post));
+export const currentAnnouncements = () => (current ?? []).filter(post => !isGone(post) && !isSilenced(post));
 
 /** Returns the current announcements of others that are unread: official ones first, and then by their last version. */
 export const unreadAnnouncements = () =>
@@ -69,7 +67,7 @@ export const refreshAnnouncements = inTurn(async () => {
   if (!me() || access() !== 'reader') {
     return;
   }
-  const asked = session;
+  const reader = me();
   isStale = false;
   /** @type {Page | undefined} */
   const page = await call('GET', `/v1/announcements${query({ viewer: me() })}`).catch(() => undefined);
@@ -77,7 +75,7 @@ export const refreshAnnouncements = inTurn(async () => {
   // The first view does not wait for these authors. Its timeline usually brings them.
   const added = current && page?.posts?.filter(post => !known.has(post.index));
   await introduce(added?.map(post => post.author) ?? []);
-  if (page && asked === session) {
+  if (page && reader === me()) {
     const before = current?.map(versionOf);
     current = learnAnnouncements(page);
     const fresh = before && unreadAnnouncements().find(post => !before.includes(versionOf(post)));
@@ -101,11 +99,11 @@ function markGroupRead({ group = '', index }) {
 
 /** Confirms the version that the page shows. If the call fails, the announcement stays unread. @param {Post} post */
 export async function markRead(post) {
-  const asked = session;
+  const reader = me();
   const version = versionOf(post);
   const body = { announcement: post.index, announcementVersion: known.get(post.index)?.version };
   await call('PUT', path`/v1/users/${me()}/home/read`, { body });
-  if (asked === session) {
+  if (reader === me()) {
     remember(`announced.${me()}`, [...remembered(), version].slice(-REMEMBERED_MAX));
     changed();
     markGroupRead(post);
@@ -117,7 +115,6 @@ const hasExpired = entry => Date.now() - Date.parse(postOf(entry).editTime ?? en
 
 hear({
   session: () => {
-    session++;
     current = undefined;
     known.clear();
   },

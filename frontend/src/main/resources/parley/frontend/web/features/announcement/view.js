@@ -1,6 +1,7 @@
 /** Lists all announcements of the community and of the reader's groups. */
 import { onChange } from '../../base/follow.js';
 import { t } from '../../i18n/translate.js';
+import { isSilenced } from '../../store/posts.js';
 import { call, query } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { h } from '../../widgets/dom.js';
@@ -30,7 +31,7 @@ export function announcementsView() {
     // No filter has this context, so none hides an announcement here.
     render: (/** @type {Post} */ post) => postElement(post, { context: 'ANNOUNCEMENTS' }),
     key: (/** @type {Post} */ post) => Number(post.version ?? post.index),
-    isGone: (/** @type {Post} */ post) => mustLeave(post, false),
+    isGone: (/** @type {Post} */ post) => mustLeave(post, isSilenced(post)),
     load,
   });
   feed.start();

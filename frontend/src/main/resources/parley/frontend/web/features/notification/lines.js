@@ -5,7 +5,7 @@ import { list, rich, t } from '../../i18n/translate.js';
 import { community, isOperator } from '../../store/community.js';
 import { groupNamed, titleOf } from '../../store/groups.js';
 import { knownOf } from '../../store/people.js';
-import { postAt, postOf, showsPost } from '../../store/posts.js';
+import { isSilenced, postAt, postOf, showsPost } from '../../store/posts.js';
 import { me } from '../../transport/session.js';
 import { h, icon, showing, timeOf } from '../../widgets/dom.js';
 import { groupAddress } from '../../widgets/group.js';
@@ -241,15 +241,14 @@ const shownUsers = ({ users, at }) =>
   });
 
 /** Hosts would no longer list such a line. Official ones stay. @param {Line} line */
-export const isLineGone = line =>
-  (line.post && mustLeave(line.post, false)) ||
-  (!(
-    line.kind in OFFICIAL ||
-    line.kind in ABOUT_POLLS ||
-    line.post?.announcement ||
-    (line.post && isInUse(line.post))
-  ) &&
-    !shownUsers(line).length);
+export function isLineGone(line) {
+  const { kind, post } = line;
+  const outlastsPeople = kind in OFFICIAL || kind in ABOUT_POLLS || (post && (post.announcement || isInUse(post)));
+  return (
+    (post && mustLeave(post, Boolean(post.announcement) && isSilenced(post))) ||
+    !(outlastsPeople || shownUsers(line).length)
+  );
+}
 
 /** @param {import('../../store/posts.js').Entry} entry */
 const excerptOf = entry =>

@@ -1,6 +1,6 @@
 /** Lists the reader's notifications, and marks them as read. */
 import { reportFault } from '../../base/async.js';
-import { onChange } from '../../base/follow.js';
+import { changed, follow } from '../../base/follow.js';
 import { t } from '../../i18n/translate.js';
 import { communityKnown, isOperator } from '../../store/community.js';
 import { groupsKnown } from '../../store/groups.js';
@@ -42,7 +42,7 @@ async function markRepliesSeen(address, read, newest) {
 /** The view of all notifications, or of `replies` and mentions only. @param {{show?: string}} parameters */
 export function notificationsView({ show }) {
   const address = path`/v1/users/${me()}/notifications`;
-  const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
+  const fresh = h('button', { onclick: reveal });
   const place = h('div');
   let ready = Promise.resolve();
   let newest = 0; // the list has all notifications of its kinds up to here
@@ -104,15 +104,14 @@ export function notificationsView({ show }) {
     feed.start();
     ready = Promise.resolve(feed.ready);
     place.replaceChildren(feed.element);
-    drawFresh();
+    changed();
   }
 
-  function drawFresh() {
-    const isNew = Number(inbox.newestIndex) > newest && inbox.unread > 0;
-    const words = t('{count, plural, one {# new notification} other {# new notifications}}', { count: inbox.unread });
-    fresh.textContent = `↑ ${words}`;
-    fresh.dataset.newPosts = isNew ? inbox.unread : 0;
-    fresh.hidden = !isNew;
+  /** @param {number} count */
+  function drawFresh(count) {
+    fresh.textContent = `↑ ${t('{count, plural, one {# new notification} other {# new notifications}}', { count })}`;
+    fresh.dataset.newPosts = count;
+    fresh.hidden = !count;
   }
 
   async function reveal() {
@@ -126,7 +125,7 @@ export function notificationsView({ show }) {
   const tab = (label, value) =>
     h('a', { href: `/notifications${query({ show: value })}`, 'aria-current': show === value ? 'page' : null }, label);
   start();
-  onChange(fresh, () => inbox, drawFresh);
+  follow(fresh, () => (Number(inbox.newestIndex) > newest ? inbox.unread : 0), drawFresh);
   return {
     title: t('Notifications'),
     feed: { reveal, ready },

@@ -34,7 +34,7 @@ export function addPins(feed, owner) {
   feed.element.prepend(
     showPosts(
       h('section', { class: 'list pins', 'aria-label': t('Pinned posts') }),
-      () => pins.filter(pin => !mustLeave(pin, Boolean(pin.group))),
+      () => pins.filter(pin => !mustLeave(pin, false)),
       pin => postElement(pin, { why: [icon('pin'), t('Pinned')], context: pin.group ? 'HOME' : 'ACCOUNT' }),
       around,
     ),

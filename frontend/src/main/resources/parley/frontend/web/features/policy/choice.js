@@ -1,6 +1,6 @@
 /** The composer's link to a new post's policies. */
 import { onDemand } from '../../transport/modules.js';
-import { h, say } from '../../widgets/dom.js';
+import { actionButton } from '../../widgets/action.js';
 import { offerFor, offerTitle, policySummary } from './rules.js';
 
 const importPolicy = onDemand(() => import('./dialog.js'));
@@ -14,12 +14,10 @@ export class PolicyChoice {
   #destination;
   #onchange;
 
-  button = h('button', {
+  button = actionButton('choose-policy', '', () => this.#choose(), {
     type: 'button',
     class: 'link',
-    'data-action': 'choose-policy',
     'aria-haspopup': 'dialog',
-    onclick: () => this.#choose().catch(error => say(error.message)),
   });
 
   /**

@@ -17,9 +17,6 @@ export const QUOTERS = { EVERYBODY: t('Everyone'), FOLLOWERS: t('My followers'),
 
 /** @param {Offer} offer @param {Policies} shown @param {(changes: Policies) => unknown} save @param {string} [hint] */
 async function choose(offer, shown, save, hint) {
-  if (document.querySelector('[data-policy]')) {
-    return; // a second click came while the first one was loading
-  }
   /** @param {keyof Policies} name @param {string} legend @param {Record<string, string>} options */
   const group = (name, legend, options) =>
     h(

@@ -5,18 +5,10 @@ import { h } from '../../widgets/dom.js';
 import { image } from '../../widgets/pictures.js';
 
 /**
- * @typedef {object} LinkPreview a LinkPreview of parley.proto
- * @property {string} url
- * @property {string} title
- * @property {string} [description]
- * @property {{name: string, width: number, height: number}} [picture]
- */
-
-/**
  * Creates the card. Its size does not depend on the picture, so nothing moves while that loads. There is no card for
  * an address that browsers refuse, such as http://web.1/.
  *
- * @param {LinkPreview} preview
+ * @param {Record<string, any>} preview a LinkPreview of parley.proto
  * @param {boolean} hidesPicture
  */
 export function previewCard({ url, title, description, picture }, hidesPicture) {

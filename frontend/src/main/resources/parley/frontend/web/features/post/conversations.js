@@ -10,6 +10,7 @@
  * 4. The reply 99 to 90 arrives, and the reader asks for new posts. The whole row moves up to slot 99.
  */
 import { placeOf } from '../../store/posts.js';
+import { keepNewest } from '../../store/table.js';
 
 /** @typedef {import('../../store/posts.js').Entry} Post */
 /** @typedef {{posts: Post[], omitted: Set<Post>}} Row its posts are in reading order, and include the omitted ones */
@@ -64,7 +65,7 @@ export class Conversations {
   #rows = new Map();
   /** @type {Map<string | undefined, number>} the slot of each post in a row, by the post's index */
   #slots = new Map();
-  /** @type {Map<string | undefined, Post>} posts that hosts have sent as parents, by index */
+  /** @type {Map<string, Post>} posts that hosts have sent as parents, by index */
   #parents = new Map();
   /** @type {WeakMap<Post, 'own' | 'live' | 'removed'>} the items of pages have no entry */
   #kinds = new WeakMap();
@@ -96,11 +97,7 @@ export class Conversations {
   /** Stores posts that later items may answer. @param {Post[]} posts */
   addParents(posts) {
     for (const post of posts) {
-      this.#parents.delete(post.index);
-      this.#parents.set(post.index, post);
-      if (this.#parents.size > PARENTS_MAX) {
-        this.#parents.delete(this.#parents.keys().next().value);
-      }
+      keepNewest(this.#parents, post.index, post, PARENTS_MAX);
     }
   }
 
@@ -138,7 +135,7 @@ export class Conversations {
     const slot = Math.max(...members.map(placeOf));
     const kind = this.#kinds.get(members[members.length - 1]);
     if (parentSlot === undefined) {
-      const context = this.#parents.get(parent);
+      const context = this.#parents.get(parent ?? '');
       this.#put(slot, rowOf(context ? [context, ...members] : members));
     } else if (kind === 'own') {
       const { posts, omitted } = this.#take(parentSlot);

@@ -1,7 +1,7 @@
 /** The menu with the rare actions on a post. Other features add to it in `parts.js`. */
 import { tell } from '../../base/events.js';
 import { t } from '../../i18n/translate.js';
-import { knownOf } from '../../store/people.js';
+import { completePerson, knownOf } from '../../store/people.js';
 import { deletePost, postOf } from '../../store/posts.js';
 import { me } from '../../transport/session.js';
 import { ask } from '../../widgets/dialog.js';
@@ -94,7 +94,10 @@ export const itemList = (entry, article, itemsOf) =>
 /** @param {Entry} entry @param {HTMLElement} article @param {import('./parts.js').Part['menu']} viewItems */
 export function postMenu(entry, article, viewItems) {
   const sources = me() ? [...parts.map(part => part.menu), viewItems, memberItems] : [];
-  return menuWith(
+  const menu = menuWith(
     itemList(entry, article, post => [...LINK_ITEMS, ...sources.flatMap(source => source?.(post) ?? [])]),
   );
+  // Lists do not tell whether the reader has muted an author.
+  menu.addEventListener('click', () => me() && completePerson(entry.author), { once: true });
+  return menu;
 }

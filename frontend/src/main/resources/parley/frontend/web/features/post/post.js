@@ -76,15 +76,12 @@ export const postElement = withPlaceholder(createPost);
  *
  * @param {Entry} entry
  * @param {Options} [options]
+ * @param {HTMLElement} [chosen] the article of a post that the reader has opened. It stays despite a mute
  */
-export function postOrMissing(entry, options, article = postElement(entry, options)) {
-  return mustLeave(entry, false)
-    ? missingPost()
-    : follow(
-        article,
-        () => mustLeave(entry, false),
-        isMissing => isMissing && article.replaceWith(missingPost()),
-      );
+export function postOrMissing(entry, options, chosen) {
+  const isMissing = () => mustLeave(entry, !chosen);
+  const article = chosen ?? postElement(entry, options);
+  return isMissing() ? missingPost() : follow(article, isMissing, is => is && article.replaceWith(missingPost()));
 }
 
 /**

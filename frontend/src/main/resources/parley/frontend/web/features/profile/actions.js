@@ -2,8 +2,8 @@
 import { tell } from '../../base/events.js';
 import { follow } from '../../base/follow.js';
 import { t } from '../../i18n/translate.js';
-import { changePerson, displayName, knownOf } from '../../store/people.js';
-import { call, knownAt, path, query, writes } from '../../transport/call.js';
+import { displayName, knownOf, learnRelationship } from '../../store/people.js';
+import { call, knownAt, path, query, tick, writes } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
@@ -42,14 +42,15 @@ const relationshipTo = name => knownOf(name).relationship;
 export async function loadRelationship({ id, name }) {
   const answer = await call('GET', path`/v1/users/${me()}/relationships` + query({ ids: id }));
   if (knownAt(answer) > writes.ended || !relationshipTo(name)) {
-    changePerson(name, { relationship: answer.relationships?.[0] ?? {} });
+    learnRelationship(name, answer.relationships?.[0] ?? {}, knownAt(answer));
   }
 }
 
 /** @param {string} name @param {Relationship} body */
 async function saveRelationship(name, body) {
-  const relationship = await call('PATCH', path`/v1/users/${me()}/relationships/${name}`, { body, limited: true });
-  changePerson(name, { relationship });
+  const at = tick();
+  const address = path`/v1/users/${me()}/relationships/${name}`;
+  learnRelationship(name, await call('PATCH', address, { body, limited: true }), at);
 }
 
 /** Creates the switch for post alerts. The style sheet shows it only while the reader follows the person. @param {string} name */

@@ -23,8 +23,7 @@ function stateOf(quoting) {
     return quoted === '' ? 'DETACHED' : quoted && 'UNAVAILABLE';
   }
   const { state, at = 0 } = (quoting.index && postAt(quoting.index)?.quote) || {};
-  const { mutedAt = 0, mutedByViewer = true } = knownOf(quoted.author);
-  return mutedAt > at || (state === 'MUTED' && mutedByViewer) ? 'MUTED' : 'SHOWN';
+  return state === 'MUTED' || (knownOf(quoted.author).mutedAt ?? 0) > at ? 'MUTED' : 'SHOWN';
 }
 
 /** @param {unknown[]} words */

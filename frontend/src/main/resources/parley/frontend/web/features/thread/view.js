@@ -15,7 +15,7 @@ import { unsentList } from '../compose/unsent.js';
 import { loadRule } from '../policy/rules.js';
 import { missingPost } from '../post/content.js';
 import { postAddress } from '../post/labels.js';
-import { meetPosts, postElement, postOrMissing } from '../post/post.js';
+import { meetPosts, mustLeave, postElement, postOrMissing } from '../post/post.js';
 import { withWishes } from '../post/reactions.js';
 import { muteThreadItem, replyBox, threadHeader } from './controls.js';
 import { Replies } from './replies.js';
@@ -100,7 +100,7 @@ export async function threadView({ index }) {
   const more = actionButton('more', t('Show more replies'), showMore);
   const belongs = (/** @type {{replyTo?: string}} */ { replyTo }) => replyTo === post.index || replies.has(replyTo);
   const waitingCount = () =>
-    waiting.filter(reply => !(reply.isGap || isGone(reply) || replies.has(reply.index))).length;
+    waiting.filter(reply => !(reply.isGap || mustLeave(reply) || replies.has(reply.index))).length;
 
   async function showMore() {
     if (!replies.hasMore) {

@@ -8,7 +8,7 @@ import { rich, t } from '../../i18n/translate.js';
 import { isFilteredOut } from '../../store/filters.js';
 import { groupNamed, saveChoices } from '../../store/groups.js';
 import { listen, wanted } from '../../store/inbox.js';
-import { placeOf, postOf } from '../../store/posts.js';
+import { isSilenced, placeOf, postOf } from '../../store/posts.js';
 import { whileSeen } from '../../store/scheduler.js';
 import { call, path, query } from '../../transport/call.js';
 import { isCut } from '../../transport/hosts.js';
@@ -83,7 +83,7 @@ export function homeView({ place, onwaiting }) {
     nothing: rich('Nothing here yet. <link>Find people to follow</link>, or write your first post.', {
       link: parts => h('a', { href: '/welcome' }, parts),
     }),
-    isGone: post => mustLeave(post, !post.announcement),
+    isGone: post => mustLeave(post, !post.announcement || isSilenced(post)),
     source,
     load: postsFrom(address, parameters, answer => {
       recognize(answer.posts ?? []);
