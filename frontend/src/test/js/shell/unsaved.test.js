@@ -262,8 +262,8 @@ test('no dialog and no view can bypass the question', () => {
   assert.deepEqual(using(/contenteditable|attachShadow/i), [], 'shell/unsaved.js sees only ordinary fields');
   assert.deepEqual(
     using(/beforeunload/),
-    ['drafts/attachments.js', 'features/sheet/view.js', 'widgets/action.js', 'widgets/unsaved.js'],
-    'use guard for input. The others protect a running upload, and a running answer',
+    ['drafts/attachments.js', 'widgets/action.js', 'widgets/unsaved.js'],
+    'use guard for input. The others protect a running upload, and a running write',
   );
 });
 
