@@ -13,6 +13,9 @@ import { Table } from './table.js';
  *   `mutedAt` and `goneAt` are the ticks at which the page has learnt of a mute, and of a block or a deletion
  */
 
+/** The fields of a Person that depend on the viewer. */
+const RELATIONS = /Viewer$|^mute|^(goneAt|relationship|isComplete)$/;
+
 /** @type {Table<Person>} */
 const people = new Table(async names => {
   const response = await call('GET', `/v1/users:batchGet${query({ names, viewer: me() })}`);
@@ -46,17 +49,28 @@ export const displayName = name => people.get(name)?.displayName || name;
 export const metNames = () => people.keys().reverse();
 
 /** Stores the names and pictures of users that were loaded without a viewer. @param {Record<string, any>[]} [users] */
-export function meet(users = []) {
-  for (const { name, displayName, picture, staff } of users) {
-    people.put(name, { ...people.get(name), name, displayName, picture, staff }, people.knownAt(name) || tick());
+export function meet(users = [], at = tick()) {
+  for (const { name, displayName, picture, staff } of users.filter(user => at >= people.knownAt(user.name))) {
+    people.amend(name, { name, displayName, picture, staff }, at);
   }
 }
+
+/** Stores the reader's Relationship to a person. @param {string} name @param {object} relationship @param {number} [at] */
+export const learnRelationship = (name, relationship, at) => people.amend(name, { name, relationship }, at);
 
 /** Stores users that were loaded with the reader as their viewer. @param {object} response @param {Person[]} [users] */
 export function learnPeople(response, users = []) {
   for (const user of users) {
     const { mutedAt, goneAt, relationship } = knownOf(user.name);
     store({ ...user, mutedAt, goneAt, relationship, isComplete: true }, knownAt(response));
+  }
+}
+
+/** Stores users that were loaded without a viewer, but whole. The reader's relations stay. @param {object} response @param {Person[]} users */
+export function learnMembers(response, users) {
+  for (const user of users) {
+    const kept = Object.entries(knownOf(user.name)).filter(([field]) => RELATIONS.test(field));
+    people.put(user.name, { ...user, ...Object.fromEntries(kept) }, knownAt(response));
   }
 }
 
@@ -95,6 +109,10 @@ function reloadRelation(name) {
   people.want(name, true);
   people.want(me(), true);
 }
+
+/** Shows the reader's saved profile at once, in all tabs. @param {Person} user */
+export const learnOwnProfile = ({ name, displayName, about, picture, header, fields }) =>
+  relate(name, { displayName, about, picture, header, fields });
 
 /** Follows a person, or asks to if the account is locked, or ends either. @param {string} name @param {boolean} follows */
 export async function setFollowing(name, follows) {

@@ -147,6 +147,7 @@ const isFinal = ({ status, needsNewerHost }, { limited }) =>
 async function send(method, address, options) {
   const { patience = 30_000, proving, isWanted = () => true } = options;
   const end = Date.now() + patience;
+  let mayHaveWorked = false;
   for (let attempt = 0; ; attempt++) {
     if (!isWanted()) {
       throw new Error('The call is no longer wanted.');
@@ -169,10 +170,15 @@ async function send(method, address, options) {
         }
         throw error;
       }
+      mayHaveWorked ||= method !== 'GET' && error instanceof Refused && error.reason === 'TIMED_OUT';
     }
     leaveHost(base);
     if (Date.now() > end) {
-      throw new Error(t('Can’t reach Parley right now. Please try again.'));
+      throw new Error(
+        mayHaveWorked
+          ? t('The server didn’t answer in time. Check whether it worked before you try again.')
+          : t('Can’t reach Parley right now. Please try again.'),
+      );
     }
     await pause(attempt);
   }
@@ -230,6 +236,9 @@ export async function call(method, address, options = {}) {
     ? write(method, address, options)
     : (isPlain ? share : send.bind(null, method))(address, options);
 }
+
+/** Returns a value by which the cluster recognizes a repeated creation. */
+export const newRequestId = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 
 /** Resolves with nothing if a call finds nothing, which an earlier attempt may have removed. @param {Promise<any>} answer */
 export const unlessGone = answer => answer.catch(error => (error.status === 404 ? undefined : Promise.reject(error)));

@@ -1,10 +1,10 @@
 /** Dialogs, which never discard input without a question. */
 import { soon } from '../base/async.js';
 import { t } from '../i18n/translate.js';
-import { holdTap } from './action.js';
+import { holdTap, placeNotice } from './action.js';
 import { h } from './dom.js';
 import { form } from './form.js';
-import { discardUnsaved, hasUnsaved, savesEnded } from './unsaved.js';
+import { discardUnsaved, hasUnsaved, review, savesEnded } from './unsaved.js';
 
 /** Closes a dialog as Escape does, so unsaved input gets a question. @param {HTMLDialogElement} dialog */
 export function dismiss(dialog) {
@@ -19,10 +19,15 @@ export function cancelButton(label = t('Cancel')) {
   return button;
 }
 
+/** Creates the row of buttons that close a dialog with their value. @param {Element[]} buttons */
+export const closingButtons = (...buttons) => h('form', { method: 'dialog', class: 'buttons' }, buttons);
+
 /** Returns the open dialogs, ending with the one on top. */
 export const openDialogs = () => [...document.querySelectorAll('dialog')].filter(dialog => dialog.hasAttribute('open'));
 
-export const confirmDiscarding = () => sure(t('Discard your changes?'), t('They aren’t saved.'), t('Discard'));
+/** @param {DOMStringMap} [words] the `data-question` and `data-loss` of a guarded element that has no input */
+export const confirmDiscarding = ({ question = t('Discard your changes?'), loss = t('They aren’t saved.') } = {}) =>
+  sure(question, loss, t('Discard'));
 
 const asked = new WeakSet();
 
@@ -40,7 +45,7 @@ export async function mayDiscard(scope) {
   await Promise.race([savesEnded(), soon()]);
   let isAllowed = !hasUnsaved(scope);
   if (!isAllowed) {
-    const answer = confirmDiscarding();
+    const answer = confirmDiscarding(/** @type {HTMLElement | null} */ (scope.querySelector('[data-loss]'))?.dataset);
     const question = openDialogs().at(-1);
     savesEnded().then(() => hasUnsaved(scope) || question?.close('yes'));
     isAllowed = await answer;
@@ -61,6 +66,13 @@ export async function mayDiscard(scope) {
 function isBeside(dialog, { target, clientX, clientY }) {
   const { left, right, top, bottom } = dialog.getBoundingClientRect();
   return target === dialog && (clientX < left || clientX > right || clientY < top || clientY > bottom);
+}
+
+/** Runs after a dialog has opened or closed. */
+function onToggle() {
+  holdTap();
+  placeNotice();
+  review(); // its content may be guarded
 }
 
 /**
@@ -91,7 +103,7 @@ export function openDialog(label, ...content) {
 
   document.body.append(dialog);
   dialog.showModal();
-  holdTap();
+  onToggle();
   const closed = new Promise(resolve =>
     dialog.addEventListener('close', () => {
       if (isForced) {
@@ -99,8 +111,8 @@ export function openDialog(label, ...content) {
         dialog.showModal();
         closeIfWanted();
       } else {
-        holdTap();
         dialog.remove();
+        onToggle();
         resolve(dialog.returnValue);
       }
     }),
@@ -135,21 +147,11 @@ addEventListener('keydown', event => {
  * @param {string} action
  */
 export async function sure(question, explanation, action) {
-  const { closed } = openDialog(
-    question,
-    h(
-      'form',
-      { method: 'dialog' },
-      h('h2', {}, question),
-      h('p', {}, explanation),
-      h(
-        'div',
-        { class: 'buttons' },
-        h('button', { value: '' }, t('Cancel')),
-        h('button', { value: 'yes', class: 'danger', 'data-action': 'confirm' }, action),
-      ),
-    ),
+  const buttons = closingButtons(
+    h('button', { value: '' }, t('Cancel')),
+    h('button', { value: 'yes', class: 'danger', 'data-action': 'confirm' }, action),
   );
+  const { closed } = openDialog(question, h('h2', {}, question), h('p', {}, explanation), buttons);
   return (await closed) === 'yes';
 }
 
@@ -158,15 +160,16 @@ export async function sure(question, explanation, action) {
  * Returns whether the action has succeeded.
  *
  * @param {unknown} question
- * @param {unknown[]} fields
+ * @param {unknown[]} fields a text becomes a paragraph
  * @param {unknown} button
- * @param {(values: any, isOpen: () => boolean) => Promise<unknown>} action
+ * @param {(values: any, isOpen: () => boolean) => unknown} action
  */
 export async function ask(question, fields, button, action, look = 'danger', refusal = t('Cancel')) {
   const heading = h('h2', {}, question);
   let outcome = Promise.resolve(false);
-  const element = form([heading, ...fields], button, async values => {
-    const running = action(values, () => dialog.open);
+  const content = fields.map(part => (part && typeof part === 'string' ? h('p', {}, part) : part));
+  const element = form([heading, ...content], button, async values => {
+    const running = Promise.resolve(action(values, () => dialog.open));
     outcome = running.then(
       () => true,
       () => false,

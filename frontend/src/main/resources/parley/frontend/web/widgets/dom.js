@@ -70,10 +70,14 @@ export function setText(element, text) {
   }
 }
 
+/** A modal dialog covers the rest of the page, and hides it from screen readers. */
+export const topDialog = () => [...document.querySelectorAll('dialog[open]')].at(-1);
+
 let silence = 0;
+const echo = h('p', { class: 'said', role: 'alert' });
 
 /**
- * Shows a short message for some seconds.
+ * Shows a short message for some seconds. An open dialog shows a copy, which ends with it.
  *
  * @param {any} message a text, or an array of texts and elements
  * @param {boolean} [unseen] whether only screen readers get it, because others see the change itself
@@ -83,7 +87,13 @@ export function say(message, unseen = false) {
   status.classList.toggle('unseen', unseen);
   clearTimeout(silence);
   status.replaceChildren(...[message].flat());
-  silence = setTimeout(() => status.replaceChildren(), 3000 + 60 * status.textContent.length);
+  echo.remove();
+  if (status.textContent) {
+    echo.textContent = status.textContent;
+    echo.classList.toggle('unseen', unseen);
+    topDialog()?.append(echo);
+    silence = setTimeout(() => say([]), 3000 + 60 * status.textContent.length);
+  }
 }
 
 /** @param {number} [number] */
@@ -143,6 +153,34 @@ export function setChildren(parent, children) {
       parent.insertBefore(child, parent.children[at] ?? null);
     }
   });
+}
+
+/** @type {WeakMap<Element, {id: unknown, json: string}>} */
+const rows = new WeakMap();
+
+/**
+ * Gives a list one row for each value. A row stays until its value changes. If it has the focus then, the focus moves to
+ * the row with the same `id`, or else to the one in its place.
+ *
+ * @template {{id?: unknown}} T
+ * @param {Element} list
+ * @param {T[]} values
+ * @param {(value: T) => HTMLElement} create
+ */
+export function setRows(list, values, create) {
+  const before = /** @type {HTMLElement[]} */ ([...list.children]);
+  const at = before.findIndex(row => row.contains(document.activeElement));
+  const after = values.map(value => {
+    const json = JSON.stringify(value);
+    const row = before.find(row => rows.get(row)?.json === json) ?? create(value);
+    rows.set(row, { id: value.id, json });
+    return row;
+  });
+  setChildren(list, after);
+  if (at >= 0 && !list.contains(document.activeElement)) {
+    const same = after.find(row => rows.get(row)?.id === rows.get(before[at])?.id);
+    (same ?? after[at] ?? after.at(-1) ?? document.querySelector('h1'))?.focus({ preventScroll: true });
+  }
 }
 
 /**

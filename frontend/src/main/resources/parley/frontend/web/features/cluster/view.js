@@ -1,5 +1,6 @@
 /** Shows operators the state of the cluster: the primary, how far each host has got, and recent events. */
 import { locale, t } from '../../i18n/translate.js';
+import { whileSeen } from '../../store/scheduler.js';
 import { cluster } from '../../transport/call.js';
 import { h, timeOf } from '../../widgets/dom.js';
 import { backupSummary, overdueNotice } from './backups.js';
@@ -23,18 +24,12 @@ function graph(rates) {
   const highest = Math.max(1, ...rates);
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const line = document.createElementNS('http://www.w3.org/2000/svg', 'polyline');
+  const point = (rate, i) => [WIDTH - ((rates.length - 1 - i) * WIDTH) / (KEPT - 1), HEIGHT * (1 - rate / highest)];
   svg.setAttribute('viewBox', `0 -2 ${WIDTH} ${HEIGHT + 4}`);
   svg.setAttribute('preserveAspectRatio', 'none');
   svg.setAttribute('class', 'graph');
   svg.setAttribute('aria-hidden', 'true');
-  line.setAttribute(
-    'points',
-    rates
-      .map(
-        (rate, i) => `${WIDTH - ((rates.length - 1 - i) * WIDTH) / (KEPT - 1)},${HEIGHT - (rate / highest) * HEIGHT}`,
-      )
-      .join(' '),
-  );
+  line.setAttribute('points', rates.map(point).join(' '));
   svg.append(line);
   return svg;
 }
@@ -139,16 +134,9 @@ export function clusterView() {
         : h('p', { class: 'muted' }, t('No recent events.')),
     );
   };
-  let drawing = false;
-  const refresh = async () => {
-    if (!drawing && !document.hidden && (now.isConnected || !rates.length)) {
-      drawing = true;
-      await draw().catch(error => now.replaceChildren(h('p', { class: 'problem' }, error.message)));
-      drawing = false;
-    }
-  };
+  const refresh = () => draw().catch(error => now.replaceChildren(h('p', { class: 'problem' }, error.message)));
   refresh();
-  const timer = setInterval(refresh, REFRESH_MS);
+  whileSeen(now, REFRESH_MS, refresh);
   return {
     title: t('Cluster'),
     element: h(
@@ -158,6 +146,5 @@ export function clusterView() {
       now,
       h('p', {}, h('a', { href: '/api', target: '_self' }, t('API for developers'))),
     ),
-    end: () => clearInterval(timer),
   };
 }

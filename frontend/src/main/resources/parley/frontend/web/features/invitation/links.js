@@ -12,19 +12,18 @@ import { userLink } from '../../widgets/person.js';
  * @typedef {{number: number, label?: string, state: 'VALID' | 'USED' | 'WITHDRAWN' | 'EXPIRED', used?: number, usedBy?: string[], mailState?: 'QUEUED' | 'SENT' | 'FAILED', emailAddress?: string}} Link
  */
 
-const NAMES_PER_CALL = 50;
+/** @param {number} used @param {number} [total] absent if there is no limit */
+export const usesText = (used, total) =>
+  total
+    ? t('{used} of {total} used', { used, total })
+    : t('{count, plural, one {used # time} other {used # times}}', { count: used });
 
 /** @param {Invitation} invitation @param {Link} link */
 function stateWords({ people }, { state, used = 0 }) {
   if (state !== 'VALID') {
     return { USED: t('link|used'), WITHDRAWN: t('link|withdrawn'), EXPIRED: t('link|expired') }[state];
   }
-  if (!used) {
-    return t('link|not used yet');
-  }
-  return people
-    ? t('{used} of {total} used', { used, total: people })
-    : t('{count, plural, one {used # time} other {used # times}}', { count: used });
+  return used ? usesText(used, people) : t('link|not used yet');
 }
 
 /** Names the users of a link, and its state. @param {Invitation} invitation @param {Link} link */
@@ -51,14 +50,13 @@ const mailWords = ({ mailState, emailAddress }) =>
 function linkRow(invitation, link) {
   const { number, state } = link;
   const label = link.label || t('Link {number}', { number });
+  async function send() {
+    link = await call('DELETE', path`/v1/invitations/${invitation.index}/links/${number}`);
+  }
   async function withdraw() {
-    let after = link;
-    const send = async () => {
-      after = await call('DELETE', path`/v1/invitations/${invitation.index}/links/${number}`);
-    };
-    const effect = h('p', {}, t('This can’t be undone. The other links keep working.'));
+    const effect = t('This can’t be undone. The other links keep working.');
     if (await ask(rich('Withdraw the link “{label}”?', { label }), [effect], t('Withdraw'), send)) {
-      const redrawn = linkRow(invitation, after);
+      const redrawn = linkRow(invitation, link);
       row.replaceWith(redrawn);
       redrawn.focus();
     }
@@ -82,14 +80,6 @@ function linkRow(invitation, link) {
   return row;
 }
 
-/** Loads display names in requests whose addresses stay short. @param {Link[]} links */
-async function introduceUsers(links) {
-  const names = links.flatMap(link => link.usedBy ?? []);
-  for (let first = 0; first < names.length; first += NAMES_PER_CALL) {
-    await introduce(names.slice(first, first + NAMES_PER_CALL));
-  }
-}
-
 /**
  * Creates a list that loads each time that it is opened.
  *
@@ -102,7 +92,7 @@ export function singleLinks(invitation, counted) {
   const load = () =>
     call('GET', path`/v1/invitations/${invitation.index}/links`).then(
       async (/** @type {{links: Link[]}} */ { links }) => {
-        await introduceUsers(links);
+        await introduce(links.flatMap(link => link.usedBy ?? []));
         rows.replaceChildren(...links.map(link => linkRow(invitation, link)));
         problem.replaceChildren();
         counted(links.reduce((sum, link) => sum + (link.used ?? 0), 0));

@@ -3,28 +3,13 @@ import { dayOf, until } from '../../base/text.js';
 import { list, rich, t } from '../../i18n/translate.js';
 import { community, hostLabel, isMailReset, isOperator } from '../../store/community.js';
 import { call, pages, path, query, unlessGone } from '../../transport/call.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { pagedFeed, settle } from '../../widgets/feed.js';
-import { singleLinks } from './links.js';
+import { singleLinks, usesText } from './links.js';
 
-/**
- * An Invitation of parley.proto.
- *
- * @typedef {object} Invitation
- * @property {string} index
- * @property {string} by
- * @property {number} links
- * @property {string} [forUser]
- * @property {number} [people]
- * @property {number} [used]
- * @property {string[]} [groups]
- * @property {string} [createTime]
- * @property {string} [endTime]
- * @property {boolean} [finished]
- * @property {string} [firstLabel]
- * @property {HTMLElement} [outcome] added by {@link settle}
- */
+/** @typedef {Record<string, any> & {index: string}} Invitation an Invitation of parley.proto */
 
 /** @param {string} index */
 export const withdraw = (index, parameters = {}) =>
@@ -61,9 +46,7 @@ function purpose({ forUser, links: count, people: most }) {
 /** Describes what an invitation is for, how far it is used, and when it ends. @param {Invitation} invitation */
 export function linkWords(invitation) {
   const { by, forUser, links, people, used = 0, groups = [], createTime, endTime, finished, firstLabel } = invitation;
-  const uses = people
-    ? t('{used} of {total} used', { used, total: links * people })
-    : t('{count, plural, one {used # time} other {used # times}}', { count: used });
+  const uses = usesText(used, links * people);
   const end = finished ? t('invitation|ended') : endTime ? t('ends {time}', { time: until(endTime) }) : t('never ends');
   const made = { day: createTime ? dayOf(createTime) : '', user: isOperator(by) ? hostLabel(by) : by };
   return [
@@ -92,17 +75,17 @@ function invitationRow(invitation) {
     : count > 1
       ? [t('Withdraw all'), t('{count, plural, one {Withdraw this link?} other {Withdraw these # links?}}', { count })]
       : [t('Withdraw'), t('Withdraw this link?')];
-  const onclick = async () => {
+  const remove = async () => {
     const effects = [
-      h('p', {}, t('This can’t be undone. People who have joined already stay.')),
-      invitation.firstLabel && h('p', {}, t('The labels are erased.')),
+      t('This can’t be undone. People who have joined already stay.'),
+      invitation.firstLabel && t('The labels are erased.'),
     ];
     if (await ask(question, effects, label, () => withdraw(index, { evenIfFinished: true }))) {
       details?.remove();
       settle(invitation, button, finished ? t('Deleted') : t('Withdrawn'));
     }
   };
-  const button = h('button', { 'data-action': finished ? 'delete-invitation' : 'withdraw', onclick }, label);
+  const button = actionButton(finished ? 'delete-invitation' : 'withdraw', label, remove);
   const words = h('div', { class: 'who' }, linkWords(invitation));
   const recount = (/** @type {number} */ used) =>
     words.replaceChildren(...linkWords({ ...invitation, used }).filter(Boolean));

@@ -1,6 +1,7 @@
 /** Lets administrators make the links with which members choose a new password. */
 import { list, rich, t } from '../../i18n/translate.js';
 import { pages } from '../../transport/call.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask, openDialog } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { nameLabel } from '../../widgets/person.js';
@@ -13,20 +14,12 @@ const NAMED_MAX = 30;
 
 /** Makes the link for one member. @param {{name: string, singleSignOn?: boolean}} user */
 export async function passwordLink({ name, singleSignOn }) {
+  const title = rich('Make a link for a new password for {user}?', { user: nameLabel(name) });
+  const effect = t('Anyone who opens it can take over this account. Make sure that the right person has asked you.');
   /** @type {import('./sheet.js').Card[]} */
-  let links = [];
-  const isMade = await ask(
-    rich('Make a link for a new password for {user}?', { user: nameLabel(name) }),
-    [
-      h('p', {}, t('Anyone who opens it can take over this account. Make sure that the right person has asked you.')),
-      singleSignOn && unlinkWarning(),
-    ],
-    t('Make link'),
-    async () => {
-      links = await makeLinks({ forUser: name }, { limited: true });
-    },
-  );
-  if (isMade) {
+  const links = [];
+  const make = async () => links.push(...(await makeLinks({ forUser: name }, { limited: true })));
+  if (await ask(title, [effect, singleSignOn && unlinkWarning()], t('Make link'), make)) {
     await handOver(links, t('It works once, for one day.'));
   }
 }
@@ -36,11 +29,7 @@ export async function withoutPassword() {
   const names = [];
   let searched = 0;
   for await (const { users = [], nextPageToken } of pages('/v1/users')) {
-    for (const { name, hasPassword } of users) {
-      if (!hasPassword) {
-        names.push(name);
-      }
-    }
+    names.push(...users.flatMap((/** @type {Record<string, any>} */ user) => (user.hasPassword ? [] : user.name)));
     if (nextPageToken && ++searched === SEARCHED_PAGES_MAX) {
       return { names, isPart: true };
     }
@@ -55,38 +44,27 @@ export async function withoutPassword() {
  */
 export function passwordOffer({ names, isPart }, isLockedOut = false) {
   const status = h('p', { class: 'status', role: 'status' });
-  let isBusy = false;
+  const count = names.length;
   async function make() {
-    if (isBusy) {
-      return;
-    }
-    isBusy = true;
     const cards = [];
+    status.textContent = t('{count, plural, one {Making # link…} other {Making # links…}}', { count });
     try {
       for (const forUser of names) {
-        status.textContent = t('{count, plural, one {Making # link…} other {Making # links…}}', {
-          count: names.length,
-        });
         cards.push(...(await makeLinks({ forUser })));
       }
-      status.textContent = t('{count, plural, one {You made # link.} other {You made # links.}}', {
-        count: cards.length,
-      });
+      status.textContent = t('{count, plural, one {You made # link.} other {You made # links.}}', { count });
     } catch (error) {
       status.textContent = t(
         '{count, plural, one {You made only {made} of # link: {reason}} other {You made only {made} of # links: {reason}}}',
-        { count: names.length, made: cards.length, reason: /** @type {Error} */ (error).message },
+        { count, made: cards.length, reason: /** @type {Error} */ (error).message },
       );
     }
-    isBusy = false;
     if (cards.length) {
       await handOver(cards, t('Give each person only their own link. It works once, for one day.'));
     }
   }
-  const values = {
-    count: names.length,
-    names: isPart || names.length > NAMED_MAX ? `${names.slice(0, NAMED_MAX).join(', ')}, …` : list(names).join(''),
-  };
+  const named = isPart || count > NAMED_MAX ? `${names.slice(0, NAMED_MAX).join(', ')}, …` : list(names).join('');
+  const values = { count, names: named };
   return h(
     'div',
     { class: 'caution' },
@@ -112,10 +90,7 @@ export function passwordOffer({ names, isPart }, isLockedOut = false) {
             command: h('code', {}, 'parley invite --without-password'),
           }),
         )
-      : [
-          h('button', { type: 'button', 'data-action': 'password-links', onclick: make }, t('Make links for them')),
-          status,
-        ],
+      : [actionButton('password-links', t('Make links for them'), make, { type: 'button' }), status],
   );
 }
 

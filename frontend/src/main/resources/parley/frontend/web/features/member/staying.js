@@ -1,10 +1,12 @@
 /** Tells who stays when the community closes, because anybody may have signed up, and lets them wait for approval. */
 import { rich, t } from '../../i18n/translate.js';
-import { call, pages, path, unlessGone } from '../../transport/call.js';
+import { pages, unlessGone } from '../../transport/call.js';
 import { h } from '../../widgets/dom.js';
 import { choice } from '../../widgets/form.js';
+import { setStanding } from '../standing/changes.js';
+import { isStateChanged } from '../standing/dialogs.js';
 
-/** @typedef {{name: string, hasPassword?: boolean, standing?: string, staff?: boolean}} Person */
+/** @typedef {import('../standing/changes.js').Member} Person */
 
 const LISTED_MAX = 5_000;
 
@@ -21,14 +23,12 @@ const mayWait = ({ standing, staff }) => standing !== 'ADMINISTRATOR' && !staff;
 /** Creates the list of those who stay, and the checkbox `wait` if some of them can be made to wait. */
 export async function stayingFields() {
   const found = [];
-  let isPart = false;
   for await (const user of readers()) {
-    isPart = found.length === LISTED_MAX;
-    if (isPart) {
+    if (found.push(user) > LISTED_MAX) {
       break;
     }
-    found.push(user);
   }
+  const isPart = found.splice(LISTED_MAX).length > 0;
   const names = found.map(user => user.name).join(', ');
   return [
     h('p', { 'data-staying': true }, rich('These people stay, and can read everything: {names}', { names })),
@@ -42,7 +42,8 @@ export async function stayingFields() {
 export async function requireApproval() {
   for await (const user of readers()) {
     if (mayWait(user)) {
-      await unlessGone(call('PUT', path`/v1/users/${user.name}/standing`, { body: { standing: 'WAITING' } }));
+      // Somebody who was appointed or suspended meanwhile stays so.
+      await unlessGone(setStanding(user, 'WAITING')).catch(error => isStateChanged(error) || Promise.reject(error));
     }
   }
 }

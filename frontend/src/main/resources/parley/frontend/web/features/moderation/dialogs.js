@@ -6,6 +6,7 @@ import { displayName, setBlocked } from '../../store/people.js';
 import { deletePost } from '../../store/posts.js';
 import { call, path, query, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
+import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { choice, field, wrong } from '../../widgets/form.js';
@@ -143,17 +144,9 @@ export async function report(name, post, what = 'post') {
   }
 }
 
-/**
- * Creates the button that reports a person whose posts and messages a block hides.
- *
- * @returns {HTMLElement}
- */
+/** Creates the button that reports a person whose posts and messages a block hides. @returns {HTMLElement} */
 export const reportSomeoneButton = () =>
-  h(
-    'button',
-    { class: 'link if-administered', 'data-action': 'report-someone', onclick: () => report() },
-    t('Report someone'),
-  );
+  actionButton('report-someone', t('Report someone'), report, { class: 'link if-administered' });
 
 // ------------------------------------------------------------ administrators
 
@@ -174,15 +167,10 @@ export function ruleField(hint) {
 
 /** Deletes another member's post. Returns whether it is gone. */
 export async function removePost({ author, index }) {
-  const isGone = await ask(
-    rich('Delete this post by {name}?', { name: nameLabel(author) }),
-    [
-      h('p', {}, t('This deletes the post for everyone. It can’t be undone. The author gets a notification.')),
-      ruleField(t('The author sees the rule, but not your name.')),
-    ],
-    t('Delete'),
-    ({ rule }) => deletePost({ author, index }, rule),
-  );
+  const title = rich('Delete this post by {name}?', { name: nameLabel(author) });
+  const effect = t('This deletes the post for everyone. It can’t be undone. The author gets a notification.');
+  const reason = ruleField(t('The author sees the rule, but not your name.'));
+  const isGone = await ask(title, [effect, reason], t('Delete'), ({ rule }) => deletePost({ author, index }, rule));
   if (isGone) {
     afterDeletion({ author, index });
   }
@@ -193,7 +181,7 @@ export async function removePost({ author, index }) {
 export async function removeMessage({ author, index }) {
   const isGone = await ask(
     rich('Delete this message by {name}?', { name: nameLabel(author) }),
-    [h('p', {}, t('This deletes the message for everyone in its conversation. It can’t be undone.')), ruleField()],
+    [t('This deletes the message for everyone in its conversation. It can’t be undone.'), ruleField()],
     t('Delete'),
     ({ rule }) => unlessGone(call('DELETE', path`/v1/users/${author}/messages/${index}` + query({ rule }))),
   );

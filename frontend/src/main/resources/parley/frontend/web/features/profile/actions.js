@@ -2,8 +2,8 @@
 import { tell } from '../../base/events.js';
 import { follow } from '../../base/follow.js';
 import { t } from '../../i18n/translate.js';
-import { changePerson, displayName, knownOf } from '../../store/people.js';
-import { call, knownAt, path, query, writes } from '../../transport/call.js';
+import { displayName, knownOf, learnRelationship } from '../../store/people.js';
+import { call, knownAt, path, query, tick, writes } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
@@ -11,9 +11,9 @@ import { h, icon, say, showing } from '../../widgets/dom.js';
 import { changesOf, field } from '../../widgets/form.js';
 import { menuItem, menuWith } from '../../widgets/menu.js';
 import { blockPerson, followButton, muteEnd, mutePerson } from '../../widgets/relations.js';
+import { addressTo } from '../compose/composer.js';
 import { chooseLists } from '../lists/dialogs.js';
 import { managePerson } from '../member/manage.js';
-import { addressTo } from '../message/message.js';
 import { report } from '../moderation/dialogs.js';
 
 /** @typedef {import('../../store/people.js').Person} Person */
@@ -42,14 +42,15 @@ const relationshipTo = name => knownOf(name).relationship;
 export async function loadRelationship({ id, name }) {
   const answer = await call('GET', path`/v1/users/${me()}/relationships` + query({ ids: id }));
   if (knownAt(answer) > writes.ended || !relationshipTo(name)) {
-    changePerson(name, { relationship: answer.relationships?.[0] ?? {} });
+    learnRelationship(name, answer.relationships?.[0] ?? {}, knownAt(answer));
   }
 }
 
 /** @param {string} name @param {Relationship} body */
 async function saveRelationship(name, body) {
-  const relationship = await call('PATCH', path`/v1/users/${me()}/relationships/${name}`, { body, limited: true });
-  changePerson(name, { relationship });
+  const at = tick();
+  const address = path`/v1/users/${me()}/relationships/${name}`;
+  learnRelationship(name, await call('PATCH', address, { body, limited: true }), at);
 }
 
 /** Creates the switch for post alerts. The style sheet shows it only while the reader follows the person. @param {string} name */
@@ -105,7 +106,7 @@ async function setBoostsHidden(name, hideBoosts) {
 /** @param {Person} user */
 function personMenu(user) {
   const { name } = user;
-  const manage = () => managePerson(name, ({ isRemoved }) => tell('redraw', isRemoved && '/community?show=members'));
+  const manage = () => managePerson(name, ({ isRemoved }) => isRemoved && tell('redraw', '/community?show=members'));
   function state() {
     const { mutedByViewer: isMuted, blockedByViewer: isBlocked, relationship } = knownOf(name);
     return {

@@ -3,7 +3,7 @@
 import { tell } from '../../base/events.js';
 import { until } from '../../base/text.js';
 import { rich, t } from '../../i18n/translate.js';
-import { administers, isOperator, refreshCommunity } from '../../store/community.js';
+import { administers, isOperator } from '../../store/community.js';
 import { call, path, query, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
@@ -13,36 +13,24 @@ import { choice, field, wrong } from '../../widgets/form.js';
 import { disposable } from '../../widgets/unsaved.js';
 import { isSuspended } from './notice.js';
 
-/**
- * A PendingDeletion of parley.proto.
- *
- * @typedef {object} Deletion
- * @property {string} name
- * @property {string} [displayName]
- * @property {boolean} [group]
- * @property {string} [by]
- * @property {boolean} [byAdministrator]
- * @property {number} [pendingMinutes]
- * @property {boolean} [erasing]
- */
+/** @typedef {Record<string, any> & {name: string}} Deletion a PendingDeletion of parley.proto */
 /** @typedef {Record<string, string>} Values */
 
 const LISTED_MAX = 1_000;
 const UNFOLDED_MAX = 5;
 
 /** @param {string} name */
-const confirmation = name =>
-  h(
-    'div',
-    {},
-    h('p', { class: 'caution' }, t('This can’t be undone, and no one can use the name again.')),
-    field(
-      rich('Type {name} to confirm.', { name }),
-      disposable(
-        h('input', { name: 'name', autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false', dir: 'ltr' }),
-      ),
-    ),
-  );
+function confirmation(name) {
+  const input = h('input', {
+    name: 'name',
+    autocomplete: 'off',
+    autocapitalize: 'none',
+    spellcheck: 'false',
+    dir: 'ltr',
+  });
+  const warning = h('p', { class: 'caution' }, t('This can’t be undone, and no one can use the name again.'));
+  return h('div', {}, warning, field(rich('Type {name} to confirm.', { name }), disposable(input)));
+}
 
 /** Throws unless the reader has typed the name. @param {Values} values @param {string} name */
 export function requireTyped(values, name) {
@@ -56,7 +44,9 @@ export function eraseNowFields(name) {
   const typed = Object.assign(confirmation(name), { hidden: true });
   const onchange = () => {
     typed.hidden = !box.firstChild.checked;
-    box.closest('form').querySelector('[data-undoable]').hidden = !typed.hidden;
+    for (const note of box.closest('form').querySelectorAll('[data-undoable]')) {
+      note.hidden = !typed.hidden;
+    }
   };
   const box = choice({ type: 'checkbox', name: 'now', onchange }, t('Erase now'));
   return [box, typed];
@@ -74,14 +64,14 @@ export const erasedList = items =>
  * Deletes an account or a group.
  *
  * @param {Deletion} target
- * @param {{now?: unknown, rule?: string, ifPending?: boolean}} options
+ * @param {{now?: unknown, rule?: string, ifPending?: boolean, ifState?: string}} options
  * @param {() => boolean} isWanted false ends the retries, unless erasing has begun
  */
-export async function sendDeletion({ name, group }, { now, rule, ifPending }, isWanted) {
+export async function sendDeletion({ name, group }, { now, rule, ifPending, ifState }, isWanted) {
   const wait = now ? undefined : true;
   const address = group
     ? path`/v1/groups/${name}` + query({ user: me(), wait, ifPending })
-    : path`/v1/users/${name}` + query({ rule, wait, ifPending });
+    : path`/v1/users/${name}` + query({ rule, wait, ifPending, ifState });
   for (let isDone = false, hasBegun = false; !isDone; hasBegun = true) {
     const answer = await unlessGone(call('DELETE', address, hasBegun ? {} : { isWanted }));
     isDone = !group || !answer || answer.done;
@@ -97,7 +87,7 @@ export const eraseNow = target =>
     rich('Erase {name} now?', { name: target.displayName || target.name }),
     [confirmation(target.name)],
     t('Erase now'),
-    async (/** @type {Values} */ values, /** @type {() => boolean} */ isOpen) => {
+    async (values, isOpen) => {
       requireTyped(values, target.name);
       await sendDeletion(target, { now: true, ifPending: true }, isOpen);
     },
@@ -106,7 +96,6 @@ export const eraseNow = target =>
 /** @param {string} words */
 function changed(words) {
   say(words);
-  refreshCommunity();
   tell('redraw');
 }
 
