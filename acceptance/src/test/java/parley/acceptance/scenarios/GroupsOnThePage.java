@@ -296,7 +296,7 @@ interface GroupsOnThePage extends Operated {
       operate("PUT", "/v1/groups/crew/members/sailor", "{}");
       sailor.goTo("/groups/crew");
       sailor.awaitRead(List.of("Safety rules", "Wind today", "Safety rules"));
-      sailor.await(".pins [data-action=pin][hidden]");
+      sailor.await(".pins .post:not(:has([data-action=pin]))");
       sailor.await("#connection[data-state=live]");
       skipper.choose(".pins [data-action=remove]");
       skipper.choose(Communities.CONFIRM);

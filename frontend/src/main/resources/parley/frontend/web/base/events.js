@@ -19,7 +19,7 @@
  * @property {string} membership the reader's role in this group, or her right to post there, has changed
  */
 
-export const bus = new EventTarget();
+const bus = new EventTarget();
 
 /** @template {keyof Events} Type @param {Type} type @param {Events[Type]} [detail] */
 export function tell(type, detail) {

@@ -8,7 +8,6 @@ import '../features/pin/register.js';
 import '../features/policy/register.js';
 // A poll or a sheet stands above a quote.
 import '../features/poll/register.js';
-import '../features/push/push.js'; // keeps the subscription in line with the session
 import '../features/sheet/register.js';
 
 import '../features/quote/register.js';

@@ -1,14 +1,16 @@
 /** Chooses a new member's first view, and creates the welcome above it. */
 
-import { pushSettings } from '../features/push/push.js';
 import { rich, t } from '../i18n/translate.js';
 import { community } from '../store/community.js';
 import { isMember, myGroups } from '../store/groups.js';
+import { onDemand } from '../transport/modules.js';
 import { token } from '../transport/session.js';
-import { h } from '../widgets/dom.js';
+import { h, lateElements } from '../widgets/dom.js';
 import { groupAddress } from '../widgets/group.js';
 
 const FIRST_RUN = '/welcome';
+/** It loads after a member's first view in any case, and then keeps the subscription in line with the session. */
+const push = lateElements(onDemand(() => import('../features/push/push.js')));
 
 /** Returns the view that replaces a new member's empty home timeline. */
 export function landingAddress() {
@@ -36,7 +38,7 @@ export function welcome(view, onclose) {
     { class: 'welcome', 'data-welcome': true },
     h('h2', { tabindex: '-1' }, rich('Welcome to {community}!', { community: name || 'Parley' })),
     !isFirstRun && h('p', {}, t('Home shows announcements, and posts from your groups and from people you follow.')),
-    token() && pushKey && !view.querySelector('[data-push]') ? pushSettings() : null,
+    token() && pushKey && !view.querySelector('[data-push]') ? push.create(module => module.pushSettings()) : null,
     h(
       'div',
       { class: 'buttons' },

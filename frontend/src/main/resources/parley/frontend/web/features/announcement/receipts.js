@@ -3,6 +3,7 @@ import { follow } from '../../base/follow.js';
 import { t } from '../../i18n/translate.js';
 import { answerCount } from '../../store/community.js';
 import { meet } from '../../store/people.js';
+import { postOf } from '../../store/posts.js';
 import { call, path, query } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
@@ -84,7 +85,7 @@ function forAuthor(row, post) {
       draw(await load(post, 1).catch(() => undefined)); // a click on the button shows the error
     }
   });
-  return follow(row, answerCount, () => observer.observe(row)); // about once a minute
+  return follow(row, () => [answerCount(), postOf(post).editTime], () => observer.observe(row)); // about once a minute
 }
 
 /** @param {HTMLElement} row @param {Post} post */
