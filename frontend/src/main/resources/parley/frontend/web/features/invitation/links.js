@@ -2,7 +2,7 @@
 import { list, rich, t } from '../../i18n/translate.js';
 import { introduce } from '../../store/people.js';
 import { call, path } from '../../transport/call.js';
-import { actionButton } from '../../widgets/action.js';
+import { actionButton, problemText } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { userLink } from '../../widgets/person.js';
@@ -89,22 +89,16 @@ function linkRow(invitation, link) {
 export function singleLinks(invitation, counted) {
   const rows = h('ol');
   const problem = h('p', { class: 'problem', role: 'alert' });
-  const load = () =>
-    call('GET', path`/v1/invitations/${invitation.index}/links`).then(
-      async (/** @type {{links: Link[]}} */ { links }) => {
-        await introduce(links.flatMap(link => link.usedBy ?? []));
-        rows.replaceChildren(...links.map(link => linkRow(invitation, link)));
-        problem.replaceChildren();
-        counted(links.reduce((sum, link) => sum + (link.used ?? 0), 0));
-      },
-      error => problem.replaceChildren(error.message),
-    );
-  const details = h(
-    'details',
-    { class: 'single-links', ontoggle: () => details.open && load() },
-    h('summary', { 'data-action': 'single-links' }, t('Show each link')),
-    problem,
-    rows,
-  );
+  async function load() {
+    /** @type {{links: Link[]}} */
+    const { links } = await call('GET', path`/v1/invitations/${invitation.index}/links`);
+    await introduce(links.flatMap(link => link.usedBy ?? []));
+    rows.replaceChildren(...links.map(link => linkRow(invitation, link)));
+    problem.replaceChildren();
+    counted(links.reduce((sum, link) => sum + (link.used ?? 0), 0));
+  }
+  const ontoggle = () => details.open && load().catch(error => problem.replaceChildren(problemText(error)));
+  const summary = h('summary', { 'data-action': 'single-links' }, t('Show each link'));
+  const details = h('details', { class: 'single-links', ontoggle }, summary, problem, rows);
   return details;
 }

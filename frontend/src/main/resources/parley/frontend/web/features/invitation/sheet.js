@@ -124,18 +124,9 @@ export async function handOver(cards, explanation) {
     isKept = true;
     status.textContent = words;
   };
-  const lines = h(
-    'textarea',
-    {
-      class: 'links',
-      readonly: true,
-      dir: 'ltr',
-      translate: 'no',
-      'aria-label': title,
-      oncopy: () => kept(t('Copied.')),
-    },
-    text,
-  );
+  const oncopy = () => kept(t('Copied.'));
+  const attributes = { class: 'links', readonly: true, dir: 'ltr', translate: 'no', 'aria-label': title, oncopy };
+  const lines = h('textarea', attributes, text);
   const copy = (/** @type {{currentTarget: HTMLElement}} */ { currentTarget }) => {
     lines.select();
     document.execCommand('copy'); // pages without encryption have no navigator.clipboard

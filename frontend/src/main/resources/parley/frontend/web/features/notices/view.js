@@ -86,20 +86,11 @@ function editor(kind, saved) {
     say(t('Saved'));
   }
 
-  const start = [
-    h(
-      'p',
-      {},
-      h('button', { type: 'button', 'data-action': 'insert-list', onclick: insert }, t('Insert what Parley stores')),
-    ),
-    h(
-      'p',
-      { class: 'muted' },
-      t(
-        'The list is only a start. Add who is responsible, why and how long you keep the data, and which rights people have.',
-      ),
-    ),
-  ];
+  const advice = t(
+    'The list is only a start. Add who is responsible, why and how long you keep the data, and which rights people have.',
+  );
+  const inserter = actionButton('insert-list', t('Insert what Parley stores'), insert, { type: 'button' });
+  const start = [h('p', {}, inserter), h('p', { class: 'muted' }, advice)];
   const hint = t('Everyone can read this text, also without signing in. To remove the notice, empty it.');
   const element = form([field(t('Text'), text, hint), ...(kind === 'privacy' ? start : [])], t('Save'), save);
   const cancel = async () => (text.value === saved || (await confirmDiscarding())) && leave();
