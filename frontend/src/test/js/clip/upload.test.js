@@ -28,7 +28,7 @@ async function open(clipLimits, metadata = {}) {
 /** Restores a draft whose clip waits, and stops at its first poll. */
 async function restoreDraft() {
   const { browser, attachments } = await open(LIMITS);
-  attachments.pictures = [{ ...clip('WAITING'), description: 'A song' }];
+  attachments.show({ pictures: [{ ...clip('WAITING'), description: 'A song' }] });
   await settle();
   await browser.advance(1_000);
   return { browser, attachments };
@@ -67,7 +67,7 @@ test('another clip replaces one that has failed', async () => {
 
 test('a clip stands alone', async () => {
   const { attachments } = await open(LIMITS);
-  attachments.pictures = [clip('READY')];
+  attachments.show({ pictures: [clip('READY')] });
   for (const file of [VIDEO, { name: 'cat.png', type: 'image/png' }]) {
     attachments.add([file]);
     assert.match(attachments.refusal.textContent, /either pictures, or one video/);
@@ -91,8 +91,8 @@ test('polling survives a lost and a busy host, and ends when the clip is ready',
   assert.equal(attachments.isBusy, true);
   await browser.advance(1_000);
   await browser.take().answer(clip('READY'));
-  assert.deepEqual([attachments.isBusy, attachments.pictures[0].description], [false, 'A song']);
-  attachments.pictures = [];
+  assert.deepEqual([attachments.isBusy, attachments.content.pictures[0].description], [false, 'A song']);
+  attachments.show({ pictures: [] });
   await browser.assertSilent(30_000);
 });
 
@@ -104,7 +104,10 @@ for (const [reason, status, message] of [
     const { browser, attachments } = await restoreDraft();
     await browser.take().answer({ reason }, status);
     assert.match(attachments.element.textContent, message);
-    assert.deepEqual([attachments.hasFailed, attachments.isBusy, attachments.pictures.length], [true, false, 0]);
+    assert.deepEqual(
+      [attachments.hasFailed, attachments.isBusy, attachments.content.pictures.length],
+      [true, false, 0],
+    );
     await browser.assertSilent(30_000);
   });
 }

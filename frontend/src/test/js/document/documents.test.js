@@ -48,25 +48,25 @@ test('a report numbers its documents across its copies', async () => {
 });
 
 test('files that hosts would refuse are not uploaded, and a fifth is not added', async () => {
-  const { browser, DocumentUploads } = await open('drafts/document-uploads.js');
-  const uploads = new DocumentUploads(() => {});
-  uploads.add([{ name: 'SCAN.PDF', size: (8 << 20) + 1 }, ...Array(4).fill({ name: 'page.html', size: 1 })]);
+  const { browser, Attachments } = await open('drafts/attachments.js');
+  const uploads = new Attachments();
+  uploads.addDocuments([{ name: 'SCAN.PDF', size: (8 << 20) + 1 }, ...Array(4).fill({ name: 'page.html', size: 1 })]);
   assert.match(uploads.element.textContent, /The limit is 8 MB.*ends in \.pdf, /);
-  assert.deepEqual([uploads.count, uploads.hasFailed, uploads.documents], [4, true, undefined]);
-  await browser.assertSilent();
+  assert.deepEqual([uploads.count, uploads.hasFailed, uploads.content.documents], [4, true, undefined]);
+  await browser.assertSilent(30_000);
 });
 
 test('an unsupported document gets the advice to export a PDF', async () => {
-  const { DocumentUploads, isDocument } = await open('drafts/document-uploads.js');
+  const { Attachments } = await open('drafts/attachments.js');
   for (const name of ['a.pages', 'a.doc', 'a.xls', 'a.ppsx']) {
-    const uploads = new DocumentUploads(() => {});
-    uploads.add([{ name, size: 1 }].filter(isDocument));
+    const uploads = new Attachments();
+    uploads.add([{ name, size: 1 }]);
     assert.match(uploads.element.textContent, /Export this file as a PDF/);
   }
 });
 
 test('a calendar with an untrimmed name is uploaded, and the limit of a proxy is explained', async () => {
-  const { browser, tab, DocumentUploads } = await open('drafts/document-uploads.js');
+  const { browser, tab, Attachments } = await open('drafts/attachments.js');
   tab.window.XMLHttpRequest = class {
     upload = {};
     status = 413;
@@ -76,7 +76,7 @@ test('a calendar with an untrimmed name is uploaded, and the limit of a proxy is
       this.onloadend();
     }
   };
-  const uploads = new DocumentUploads(() => {});
+  const uploads = new Attachments();
   uploads.add([new File(['BEGIN:VCALENDAR'], 'dates.ics \u200e')]);
   await browser.take().answer({});
   assert.match(uploads.element.textContent, /too large for the server’s proxy.*raise the limit/);
@@ -84,9 +84,9 @@ test('a calendar with an untrimmed name is uploaded, and the limit of a proxy is
 });
 
 test('an old draft reports its expired document instead of dropping it', async () => {
-  const { browser, DocumentUploads } = await open('drafts/document-uploads.js');
-  const uploads = new DocumentUploads(() => {});
-  uploads.documents = [{ ...LETTER, time: browser.clock.now - 86_400_000 }];
+  const { browser, Attachments } = await open('drafts/attachments.js');
+  const uploads = new Attachments();
+  uploads.show({ documents: [{ ...LETTER, time: browser.clock.now - 86_400_000 }] });
   assert.match(uploads.element.textContent, /letter.pdf 2 kB.*has expired/);
   assert.ok(uploads.hasFailed);
 });

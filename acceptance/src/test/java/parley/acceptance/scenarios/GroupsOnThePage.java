@@ -127,9 +127,9 @@ interface GroupsOnThePage extends Operated {
     father.compose("I bring cake");
     father.awaitShown("Everyone can read this.");
     father.fill("dialog .post-to select", Keys.ARROW_UP.toString());
-    assertThat(father.run("return localStorage['parley.draft.father']"))
-        .as("the draft that older tabs read")
-        .isNull();
+    assertThat(father.run("return Object.keys(localStorage).join()").toString())
+        .as("a draft for a group is private")
+        .doesNotContain("parley.drafts.");
     father.reload();
     father.await("[data-audience=class5b]");
     father.setOffline(true);

@@ -1,53 +1,50 @@
 /** The pictures or clip, and the documents of a post that is being written. They are uploaded and described meanwhile. */
-import { formatPercent } from '../base/text.js';
 import { explain } from '../i18n/errors.js';
 import { t } from '../i18n/translate.js';
 import { community } from '../store/community.js';
-import { onDemand } from '../transport/modules.js';
-import { h, icon, say, setText } from '../widgets/dom.js';
-import { image } from '../widgets/pictures.js';
-import { DocumentUploads, isDocument } from './document-uploads.js';
-import { isClip, isExpired, NEEDED_ELSEWHERE, readPicture, uploadPicture, uploadWhenPossible } from './picture-upload.js';
+import { h, say, setChildren } from '../widgets/dom.js';
+import { AttachedFile, EXTENSIONS, isConverting, isDocument } from './attached-file.js';
+import { isClip, isExpired } from './picture-upload.js';
 
-const importClipUpload = onDemand(() => import('./clip-upload.js'));
+/** @typedef {Record<string, any>} Uploaded a picture, clip or document as a draft stores it */
 
 const PICTURES_MAX = 4;
-const DESCRIPTION_CHARS_MAX = 1_500;
+const DOCUMENTS_MAX = 4;
+const MEDIA_TYPES = 'image/*,video/*,audio/*,.m4a,.mp3,.wav,.aac,.amr,.flac';
 
-/** @param {{picture?: Record<string, any>}} item */
-export const isConverting = ({ picture }) => picture?.clip && picture.clip.state !== 'READY';
+/** Creates a hidden field for choosing files. @param {(files: File[]) => void} take @param {string} [accept] */
+function fileInput(take, accept) {
+  const onchange = () => {
+    take([...input.files]);
+    input.value = ''; // so that the same file can be chosen again
+  };
+  const input = h('input', { type: 'file', accept, multiple: true, hidden: true, onchange });
+  return input;
+}
 
 export class Attachments {
-  /** An item's callbacks use its `owner`, because {@link takeFrom} can move it. */
-  #items = [];
+  /** @type {AttachedFile[]} */
+  files = [];
   #reminder = h('p', { class: 'reminder' });
   #sensitive = h('input', { type: 'checkbox', name: 'sensitive' });
   #sensitiveLabel = h('span');
-  #list = h('ul', { 'aria-label': t('Media') });
-  #files = h('input', {
-    type: 'file',
-    multiple: true,
-    hidden: true,
-    onchange: () => {
-      this.add(this.#files.files);
-      this.#files.value = ''; // so that the same file can be chosen again
-    },
-  });
-  #picturePart = h(
+  #mediaList = h('ul', { 'aria-label': t('Media') });
+  #mediaInput = fileInput(files => this.add(files));
+  #mediaPart = h(
     'div',
     { class: 'attachments' },
-    this.#list,
+    this.#mediaList,
     this.#reminder,
     h('label', { class: 'choice' }, this.#sensitive, this.#sensitiveLabel),
-    this.#files,
+    this.#mediaInput,
   );
-  documentUploads = new DocumentUploads(
-    () => this.#changed(),
-    files => this.#takeClips(files),
-  );
+  #documentList = h('ul', { class: 'documents', 'aria-label': t('Documents') });
+  documentInput = fileInput(files => this.addDocuments(this.#takeClips(files)), EXTENSIONS.join());
+  #advice = h('small', {}, t('Documents are shared as they are, including any author names and comments in them.'));
+  #documentPart = h('div', { class: 'document-uploads' }, this.#documentList, this.#advice, this.documentInput);
   /** Says why a file was not added. A dialog would cover a passing message. */
   refusal = h('p', { class: 'problem', role: 'alert' });
-  element = h('div', { class: 'attached' }, this.#picturePart, this.documentUploads.element, this.refusal);
+  element = h('div', { class: 'attached' }, this.#mediaPart, this.#documentPart, this.refusal);
 
   /** False in an edit, which cannot change a post's documents. */
   takesDocuments = true;
@@ -55,316 +52,170 @@ export class Attachments {
   /** True while an edit waits for the files. The page does not store it. */
   isAwaited = false;
 
-  #warn = event => (this.isUploading || this.isAwaited) && event.preventDefault();
+  #warn = (/** @type {Event} */ event) => (this.isUploading || this.isAwaited) && event.preventDefault();
 
   /** Called after each change. */
   onchange = () => {};
 
+  get #media() {
+    return this.files.filter(file => file.kind !== 'document');
+  }
+
+  get #documents() {
+    return this.files.filter(file => file.kind === 'document');
+  }
+
   get count() {
-    return this.#items.length + this.documentUploads.count;
+    return this.files.length;
   }
 
   get isBusy() {
-    return this.isUploading || this.isConverting;
+    return this.isUploading || this.files.some(file => isConverting(file.uploaded));
   }
 
   get isUploading() {
-    return this.#items.some(item => !item.picture && !item.problem) || this.documentUploads.isBusy;
-  }
-
-  get isConverting() {
-    return this.#items.some(isConverting);
+    return this.files.some(file => !file.uploaded && !file.problem);
   }
 
   get hasFailed() {
-    return this.#items.some(item => item.problem) || this.documentUploads.hasFailed;
+    return this.files.some(file => file.problem);
   }
 
-  /** @returns {import('./document-uploads.js').FileState[]} */
-  get states() {
-    const own = this.#items.map(({ fileName = '', picture, part = 0, stage, problem, retry }) => ({
-      name: fileName,
-      part: picture ? 1 : part,
-      stage: isConverting({ picture }) ? stage : undefined,
-      problem,
-      retry,
-    }));
-    return [...own, ...this.documentUploads.states];
+  get hasClip() {
+    return this.files.some(file => file.kind === 'clip');
+  }
+
+  /** Returns the uploaded files, as a post needs them. A draft also keeps a clip that is not ready. */
+  get content() {
+    const pictures = this.#media
+      .filter(file => file.uploaded)
+      .map(({ uploaded, description, name }) => ({ ...uploaded, description: description.value, fileName: name }));
+    const documents = this.#documents.flatMap(file => file.uploaded ?? []);
+    const sensitive = this.#media.length > 0 && this.#sensitive.checked;
+    return { pictures, sensitive, documents: documents.length ? documents : undefined };
+  }
+
+  /**
+   * Replaces the files by those of a draft or post.
+   *
+   * @param {{pictures?: Uploaded[], sensitive?: boolean, documents?: Uploaded[]}} content
+   * @param {unknown} [reason] with {@link NEEDED_ELSEWHERE}, the conversion of the present clip continues
+   */
+  show({ pictures = [], sensitive, documents = [] }, reason) {
+    for (const file of this.files) {
+      file.controller.abort(reason);
+    }
+    this.files = [
+      ...pictures
+        .filter(picture => !isExpired(picture))
+        .map(({ description, fileName: name, ...picture }) =>
+          new AttachedFile(this, picture.clip ? 'clip' : 'picture', { name, description }).restore(picture),
+        ),
+      ...documents.map(uploaded => new AttachedFile(this, 'document', uploaded).restore(uploaded)),
+    ];
+    this.#sensitive.checked = Boolean(sensitive);
+    this.refusal.replaceChildren();
+    this.#draw();
+    return this;
   }
 
   /** Replaces all files by those of `other`, which becomes empty. Their uploads continue. @param {Attachments} other */
   takeFrom(other) {
-    this.pictures = [];
-    this.sensitive = other.sensitive;
-    this.#items = other.#items.splice(0);
-    for (const item of this.#items) {
-      item.owner = this;
-      this.#list.append(item.element);
-    }
-    this.documentUploads.takeFrom(other.documentUploads);
+    this.show({ sensitive: other.content.sensitive });
+    this.files = other.files.splice(0).map(file => Object.assign(file, { owner: this }));
     other.#draw();
     this.#draw();
+    return this;
   }
 
-  get documents() {
-    return this.documentUploads.documents;
-  }
-
-  set documents(documents) {
-    this.documentUploads.documents = documents;
-  }
-
-  /** Whether readers see the pictures only when they ask for them. */
-  get sensitive() {
-    return this.#items.length > 0 && this.#sensitive.checked;
-  }
-
-  set sensitive(sensitive) {
-    this.#sensitive.checked = Boolean(sensitive);
-  }
-
-  /** The uploaded pictures, in the form that a post needs. A draft also keeps a clip that is not ready. */
-  get pictures() {
-    return this.#items
-      .filter(item => item.picture)
-      .map(({ picture, description, fileName }) => ({ ...picture, description, fileName }));
-  }
-
-  /** Replaces the pictures by those of a draft or post. */
-  set pictures(pictures = []) {
-    this.#items.forEach(item => item.upload?.abort());
-    this.#items = [];
-    this.#list.replaceChildren();
-    this.refusal.replaceChildren();
-    for (const { description = '', fileName, ...picture } of pictures) {
-      const item = { picture, description, fileName, isClip: Boolean(picture.clip) };
-      if (!isExpired(picture)) {
-        this.#show(item, !isConverting(item) && image(picture, { small: true, alt: '' }));
-        if (isConverting(item)) {
-          this.#uploadClip(item);
-        }
-      }
-    }
-    this.#draw();
-  }
-
-  /** Stops waiting for conversions, but lets them continue, because another tab has their draft. */
-  leaveToOtherTab() {
-    this.#items.forEach(item => item.upload?.abort(NEEDED_ELSEWHERE));
-  }
-
-  /** Lets the reader choose files. */
+  /** Lets the reader choose pictures or a clip. */
   choose() {
-    this.#files.accept = community.clipLimits ? 'image/*,video/*,audio/*,.m4a,.mp3,.wav,.aac,.amr,.flac' : 'image/*';
-    this.#files.click();
+    this.#mediaInput.accept = community.clipLimits ? MEDIA_TYPES : 'image/*';
+    this.#mediaInput.click();
   }
 
-  /** Adds files that the reader has chosen, dropped or pasted. */
-  add([...chosen]) {
-    const all = this.#takeClips(chosen);
+  /** Adds files that the reader has chosen, dropped or pasted. @param {Iterable<File>} chosen */
+  add(chosen) {
+    const all = this.#takeClips([...chosen]);
     if (this.takesDocuments) {
-      this.documentUploads.add(all.filter(isDocument));
+      this.addDocuments(all.filter(isDocument));
     } else if (all.some(isDocument)) {
       say(t('An edit can’t add documents. Add them to a reply instead.'));
     }
-    const files = all.filter(file => !isDocument(file));
-    const room = this.hasClip ? 0 : PICTURES_MAX - this.#items.length;
-    if (files.length && this.hasClip) {
+    const pictures = all.filter(file => !isDocument(file));
+    const room = this.hasClip ? 0 : PICTURES_MAX - this.#media.length;
+    if (pictures.length && this.hasClip) {
       this.refusal.textContent = explain('CLIP_MISPLACED', {});
-    } else if (files.length > room) {
+    } else if (pictures.length > room) {
+      const count = PICTURES_MAX;
       say(
         t('{count, plural, one {A post can have up to # picture.} other {A post can have up to # pictures.}}', {
-          count: PICTURES_MAX,
+          count,
         }),
       );
     }
-    for (const file of files.slice(0, room)) {
-      const item = { description: '', fileName: file.name };
-      this.#show(item);
-      this.#upload(item, file);
+    this.#upload('picture', pictures.slice(0, room));
+  }
+
+  /** @param {File[]} files */
+  addDocuments(files) {
+    const room = DOCUMENTS_MAX - this.#documents.length;
+    if (files.length > room) {
+      say(t('You can add up to {limit} documents.', { limit: DOCUMENTS_MAX }));
     }
-    this.#changed();
+    this.#upload('document', files.slice(0, room));
   }
 
-  get hasClip() {
-    return this.#items.some(item => item.isClip);
-  }
-
-  /** Adds the video or sound file among some files, or says why not. It replaces a failed one. Returns the others. */
+  /** Adds the video or sound file among some files, or says why not. It replaces a failed one. Returns the others. @param {File[]} files */
   #takeClips(files) {
     const clips = files.filter(isClip);
     const { clipLimits } = community;
-    if (clips.length && this.hasClip && this.#items[0].problem) {
-      this.#remove(this.#items[0]);
+    if (clips.length && this.hasClip && this.#media[0].problem) {
+      this.remove(this.#media[0]);
     }
-    const fits = clipLimits && clips.length > 0 && !this.#items.length;
-    if (fits) {
-      const item = { description: '', fileName: clips[0].name, isClip: true };
-      this.#show(item);
-      this.#uploadClip(item, clips[0]);
-    }
-    const isRefused = clips.length > (fits ? 1 : 0);
-    this.refusal.textContent = isRefused ? explain(clipLimits ? 'CLIP_MISPLACED' : 'CLIPS_DISABLED', {}) : '';
+    const room = clipLimits && !this.#media.length ? 1 : 0;
+    this.#upload('clip', clips.slice(0, room));
+    this.refusal.textContent = clips.length > room ? explain(clipLimits ? 'CLIP_MISPLACED' : 'CLIPS_DISABLED', {}) : '';
     return files.filter(file => !isClip(file));
   }
 
-  /** Uploads a clip, and waits for its conversion. Without a file, it continues with the clip of a draft. */
-  async #uploadClip(item, file) {
-    item.upload = new AbortController();
-    const { signal } = item.upload;
-    const report = (status, part) => {
-      item.stage = status;
-      this.#drawProgress(item, part);
-      setText(item.note, status);
-    };
-    this.#begin(item);
-    if (file) {
-      item.owner.#changed();
-    }
-    try {
-      const { uploadClip, converted } = await importClipUpload();
-      if (file) {
-        item.picture = { ...(await uploadClip(file, { signal, report })), time: Date.now() };
-        report(t('Preparing…'));
-        item.owner.#changed();
-      }
-      item.picture = { ...(await converted(item.picture, { signal, report })), time: item.picture.time };
-      item.element.querySelector('.preview').replaceWith(image(item.picture, { small: true, alt: '' }));
-      say(t('Ready to send'), true);
-    } catch (error) {
-      item.picture = undefined;
-      this.#fail(item, error, file && (() => this.#uploadClip(item, file)));
-    }
-    if (!signal.aborted) {
-      item.note.replaceChildren();
-      this.#end(item);
+  /** @param {AttachedFile['kind']} kind @param {File[]} files */
+  #upload(kind, files) {
+    for (const file of files) {
+      const attached = new AttachedFile(this, kind, { name: file.name, sizeBytes: file.size });
+      this.files.push(attached);
+      attached.upload(file);
     }
   }
 
-  #begin(item) {
-    item.problem = '';
-    item.retry = undefined;
-    item.status.replaceChildren();
-    this.#drawProgress(item);
-    item.progress.hidden = false;
+  /** @param {AttachedFile} file */
+  remove(file) {
+    file.controller.abort();
+    const next = file.element.nextElementSibling ?? file.element.previousElementSibling;
+    this.files = this.files.filter(other => other !== file);
+    this.changed();
+    (next?.querySelector('textarea:not([hidden]), .quiet') ?? this.element.closest('form')?.elements.text)?.focus();
   }
 
-  /** @param {object} item @param {number} [part] how much is uploaded, from 0 to 1 */
-  #drawProgress(item, part) {
-    item.part = part;
-    item.percent.textContent = formatPercent(part);
-    part === undefined ? item.progress.removeAttribute('value') : (item.progress.value = part);
-  }
-
-  #end(item) {
-    this.#drawProgress(item);
-    item.progress.hidden = true;
-    item.owner.#changed();
-  }
-
-  #fail(item, error, retry) {
-    item.problem = error.message;
-    item.status.append(item.problem, ' ');
-    if (retry && ![400, 403, 413].includes(error.status)) {
-      item.retry = retry;
-      const again = error.isGone ? t('Try another host') : t('Try again');
-      item.status.append(h('button', { type: 'button', class: 'link', onclick: retry }, again));
-    }
-  }
-
-  async #upload(item, file) {
-    item.upload = new AbortController();
-    this.#begin(item);
-    item.owner.#changed();
-    try {
-      if (!item.read) {
-        item.read = await readPicture(file);
-        item.element.querySelector('.preview').replaceWith(item.read.preview);
-      }
-      const progress = part => this.#drawProgress(item, part);
-      item.picture = await uploadPicture(item.read, { progress, signal: item.upload.signal, transfer: uploadWhenPossible });
-      item.picture.time = Date.now();
-      if (item.picture.animated || item.read.isStill) {
-        // The browser's preview is the first picture of the animation. People see another one.
-        item.element.querySelector('canvas')?.replaceWith(image(item.picture, { small: true, alt: '' }));
-      }
-      item.note.textContent = item.read.isStill ? t('It won’t move: people see this picture of it.') : '';
-      say(t('Picture uploaded'), true);
-    } catch (error) {
-      item.element.querySelector('textarea').hidden = !item.read;
-      this.#fail(item, error, item.read && (() => this.#upload(item, file)));
-    }
-    this.#end(item);
-  }
-
-  #remove(item) {
-    item.upload?.abort();
-    const next = item.element.nextElementSibling ?? item.element.previousElementSibling;
-    this.#items.splice(this.#items.indexOf(item), 1);
-    item.element.remove();
-    this.#changed();
-    next?.querySelector('textarea:not([hidden]), button').focus();
-  }
-
-  #show(item, preview) {
-    this.#items.push(item);
-    item.owner = this;
-    item.percent = h('span');
-    item.progress = h('progress', { 'aria-label': t('Upload'), max: '1', hidden: true });
-    item.status = h('p', { class: 'problem', role: 'alert' });
-    item.note = h('p', { class: 'reminder', role: 'status' });
-    const description = h('textarea', {
-      rows: '2',
-      dir: 'auto',
-      maxlength: DESCRIPTION_CHARS_MAX,
-      'aria-label': item.isClip ? t('Description') : t('Picture description'),
-      placeholder: item.isClip
-        ? t('Describe it for people who can’t see or hear it')
-        : t('Describe it for people who can’t see it'),
-      oninput: () => {
-        item.description = description.value;
-        item.owner.#changed();
-      },
-    });
-    description.value = item.description;
-    const label = h('p', { class: 'file-name' }, h('bdi', {}, item.fileName), item.percent);
-    item.element = h(
-      'li',
-      {},
-      preview || h('span', { class: 'preview' }, item.isClip && icon('play')),
-      h('div', {}, label, description, item.progress, item.note, item.status),
-      h(
-        'button',
-        {
-          type: 'button',
-          class: 'quiet',
-          'data-action': 'remove-picture',
-          'aria-label': item.isClip ? t('Remove') : t('Remove picture'),
-          title: t('Remove'),
-          onclick: () => item.owner.#remove(item),
-        },
-        icon('close'),
-      ),
-    );
-    this.#list.append(item.element);
-  }
-
-  #changed() {
+  changed() {
     this.#draw();
     this.onchange();
   }
 
   #draw() {
-    const silent = this.#items.filter(item => !item.isClip && !item.problem && !item.description.trim()).length;
-    this.#reminder.textContent = silent
-      ? t('{count, plural, one {# picture without a description} other {# pictures without a description}}', {
-          count: silent,
-        })
+    const elementOf = (/** @type {AttachedFile} */ file) => file.element;
+    setChildren(this.#mediaList, this.#media.map(elementOf));
+    setChildren(this.#documentList, this.#documents.map(elementOf));
+    const count = this.files.filter(
+      file => file.kind === 'picture' && !file.problem && !file.description.value.trim(),
+    ).length;
+    this.#reminder.textContent = count
+      ? t('{count, plural, one {# picture without a description} other {# pictures without a description}}', { count })
       : '';
     this.#sensitiveLabel.textContent = this.hasClip
       ? t('Hide it until people ask for it')
       : t('Hide the pictures until people ask for them');
-    this.#picturePart.hidden = !this.#items.length;
+    this.#mediaPart.hidden = !this.#media.length;
     // A permanent listener would keep the page out of Firefox's cache for the Back button.
     (this.isBusy ? addEventListener : removeEventListener)('beforeunload', this.#warn);
   }

@@ -11,6 +11,7 @@ import { changed } from '../base/follow.js';
 import { onElsewhere, recall } from '../base/storage.js';
 import { keeper, me } from '../transport/session.js';
 import { Attachments } from './attachments.js';
+import { NEEDED_ELSEWHERE } from './picture-upload.js';
 import { PRIVATE, privateKey, rememberOwn } from './private.js';
 import { audienceKey, HOME, isEmpty, placeFor, removeDraft, storeDraft, storedDrafts, trimDrafts } from './records.js';
 
@@ -36,7 +37,7 @@ function contentOf(written) {
 const pick = (object, names) => Object.fromEntries(names.map(name => [name, object[name]]));
 
 /** Returns what belongs to the pictures and documents of a draft or post. @param {Content} content */
-export const filesIn = ({ pictures, sensitive, documents }) => ({ pictures, sensitive, documents });
+const filesIn = ({ pictures, sensitive, documents }) => ({ pictures, sensitive, documents });
 
 /** @param {Content} a @param {Content} b */
 const hasSameContent = (a, b) => JSON.stringify(contentOf(a)) === JSON.stringify(contentOf(b));
@@ -73,7 +74,7 @@ const drafts = new Map();
 
 export class Draft {
   /** Their upload continues in any form that shows them, and also in none. */
-  attachments = Object.assign(new Attachments(), filesIn({}));
+  attachments = new Attachments().show({});
 
   #author = me();
   /** @type {Content} */
@@ -191,7 +192,7 @@ export class Draft {
 
   /** The audience stays, so that the next post is not public by surprise. */
   #clear() {
-    Object.assign(this.attachments, filesIn({}));
+    this.attachments.show({});
     this.select(pick(this.#content, AUDIENCE));
   }
 
@@ -240,8 +241,7 @@ export class Draft {
   /** Takes content that this page has not written. @param {Content} content */
   #show(content, hasOtherFiles = !hasSameContent(filesIn(content), filesIn(this.#content))) {
     if (hasOtherFiles) {
-      this.attachments.leaveToOtherTab();
-      Object.assign(this.attachments, filesIn(content));
+      this.attachments.show(content, NEEDED_ELSEWHERE);
     }
     this.#content = content;
     this.#isOwn = this.#hasOwnId = false;

@@ -7,23 +7,16 @@
 import { catchUp, changed, observe } from '../base/follow.js';
 import { t } from '../i18n/translate.js';
 import { keeper, me } from '../transport/session.js';
-import { Attachments, isConverting } from './attachments.js';
+import { isConverting } from './attached-file.js';
+import { Attachments } from './attachments.js';
 import { amend, discard, pending, release, reserve } from './outbox.js';
 import { isExpired } from './picture-upload.js';
 
 /**
- * @typedef {object} Entry a post or message in the outbox, with the fields of its draft
- * @property {string} key
- * @property {string} text
- * @property {string[]} fileNames one for each attached file
- * @property {Record<string, any>[]} [pictures] those that are uploaded
- * @property {Record<string, any>[]} [documents] those that are uploaded
- * @property {boolean} [sensitive]
- * @property {string[]} [people] present in a message
- * @property {string} [talk]
- * @property {number} lease when the reservation of its tab ends
- * @property {boolean} [isHeld] whether it must not be sent any more
- * @property {string} [problem] why a file has failed
+ * A post or message in the outbox, with the fields of its draft. It has `fileNames` for all attached files, and `pictures`
+ * and `documents` for those that are uploaded. One that `isHeld` must not be sent any more.
+ *
+ * @typedef {Record<string, any>} Entry
  */
 
 const TICK_MS = 500;
@@ -39,8 +32,8 @@ export const pendingEntry = key => pending().find(entry => entry.key === key);
 export const isUploaded = ({ pictures = [], documents = [], fileNames }) =>
   [...pictures, ...documents].filter(file => !isExpired(file)).length === fileNames.length;
 
-/** Returns the states of an entry's files; none unless this tab waits for them. @param {Entry} entry */
-export const statesOf = entry => awaited.get(entry.key)?.states ?? [];
+/** Returns an entry's files; none unless this tab waits for them. @param {Entry} entry */
+export const filesOf = entry => awaited.get(entry.key)?.files ?? [];
 
 /** Says why an entry cannot be sent; empty if it still can. @param {Entry} entry */
 export function problemOf(entry) {
@@ -60,9 +53,8 @@ export function handOver(attachments, send) {
     send();
     return null;
   }
-  const files = new Attachments();
-  files.takeFrom(attachments);
-  const key = send({ fileNames: files.states.map(file => file.name), keepsPlace: !files.hasClip });
+  const files = new Attachments().takeFrom(attachments);
+  const key = send({ fileNames: files.files.map(file => file.name), keepsPlace: !files.hasClip });
   waitFor(key, files);
   catchUp();
   return document.querySelector(`[data-pending="${key}"]`);
@@ -75,14 +67,12 @@ export function handOver(attachments, send) {
  * @param {Attachments} attachments
  */
 export function takeBack(entry, attachments) {
-  const { key, pictures, sensitive, documents } = entry;
-  const files = awaited.get(key);
+  const files = awaited.get(entry.key);
   if (files) {
     attachments.takeFrom(files);
   } else {
     // The tab that waits for a conversion cancels it when the entry is gone.
-    const ready = pictures?.filter(picture => !isConverting({ picture }));
-    Object.assign(attachments, { pictures: ready, sensitive, documents });
+    attachments.show({ ...entry, pictures: entry.pictures?.filter((/** @type {any} */ one) => !isConverting(one)) });
   }
   discard(entry);
 }
@@ -95,9 +85,9 @@ function waitFor(key, files) {
     if (!entry || awaited.get(key) !== files) {
       return;
     }
-    const uploaded = { pictures: files.pictures, documents: files.documents };
+    const uploaded = { pictures: files.content.pictures, documents: files.content.documents };
     if (files.isBusy || files.hasFailed || entry.isHeld) {
-      amend(entry, { ...uploaded, problem: files.states.find(file => file.problem)?.problem });
+      amend(entry, { ...uploaded, problem: files.files.find(file => file.problem)?.problem });
     } else {
       release(entry, uploaded);
     }
@@ -109,11 +99,10 @@ function waitFor(key, files) {
 function tick() {
   timer = 0;
   for (const entry of pending(keeper())) {
-    const { key, pictures, sensitive, documents } = entry;
-    if (awaited.has(key)) {
+    if (awaited.has(entry.key)) {
       reserve(entry);
     } else if (me() && isUploaded(entry) && reserve(entry)) {
-      waitFor(key, Object.assign(new Attachments(), { pictures, sensitive, documents }));
+      waitFor(entry.key, new Attachments().show(entry));
     }
   }
   update();
@@ -125,7 +114,7 @@ function update() {
   for (const [key, files] of awaited) {
     if (!kept.some(entry => entry.key === key) || !(me() || files.isUploading)) {
       awaited.delete(key);
-      Object.assign(files, { pictures: [], documents: [] });
+      files.show({});
     }
   }
   if (!timer && kept.length) {

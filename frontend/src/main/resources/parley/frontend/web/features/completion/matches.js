@@ -10,16 +10,7 @@ import { isOfficial } from '../../widgets/rights.js';
 
 const importEmoji = onDemand(() => import('../emoji/search.js'));
 
-/**
- * A User of parley.proto.
- *
- * @typedef {object} User
- * @property {string} name
- * @property {string} [displayName]
- * @property {boolean} [hasPassword]
- * @property {boolean} [followedByViewer]
- * @property {boolean} [blockedByViewer]
- */
+/** @typedef {import('../../store/people.js').Person} User */
 
 const PAGES_MAX = 10;
 
@@ -35,28 +26,24 @@ export const QUICKLY = { patience: 5_000 };
  * @returns {Promise<{users: User[], hasMore: boolean}>}
  */
 export async function searchUsers(words, number) {
+  /** @param {object} more @returns {Promise<{users?: User[], nextPageToken?: string}>} */
+  const search = more =>
+    call('GET', `/v1/users${query({ query: words, pageSize: number, ...more, viewer: me() })}`, QUICKLY);
   const users = [];
-  let pageToken = '';
+  let pageToken;
   let pages = 0;
   do {
-    const parameters = query({ query: words, pageSize: number, pageToken, viewer: me() });
-    const page = await call('GET', `/v1/users${parameters}`, QUICKLY);
+    const page = await search({ pageToken });
     users.push(...(page.users ?? []));
     pageToken = page.nextPageToken;
   } while (pageToken && users.length < number && ++pages < PAGES_MAX);
   if (pageToken) {
     const found = new Set(users.map(user => user.name));
-    users.push(...(await searchStaff(words, number)).filter(user => !found.has(user.name)));
+    const { users: staff = [] } = await search({ staff: true });
+    users.push(...staff.filter(user => !found.has(user.name)));
   }
   meet(users);
   return { users, hasMore: Boolean(pageToken) };
-}
-
-/** @param {string} words @param {number} pageSize @returns {Promise<User[]>} */
-async function searchStaff(words, pageSize) {
-  const address = `/v1/users${query({ query: words, pageSize, staff: true, viewer: me() })}`;
-  const page = await call('GET', address, QUICKLY);
-  return page.users ?? [];
 }
 
 /** Returns the folded words of a name. @param {string} text @returns {string[]} */

@@ -2,7 +2,7 @@
 import { tell } from '../../base/events.js';
 import { changed } from '../../base/follow.js';
 import { bytes, isBlank } from '../../base/text.js';
-import { draftIn, filesIn } from '../../drafts/draft.js';
+import { draftIn } from '../../drafts/draft.js';
 import { allUnsent, amend, isPending, send } from '../../drafts/outbox.js';
 import { handOver, takeBack } from '../../drafts/pending.js';
 import { HOME, isEmpty, placeFor } from '../../drafts/records.js';
@@ -99,7 +99,7 @@ export function postForm(options) {
   const attachDocument =
     attachments.takesDocuments &&
     tool('attach-document', 'document', t('Add documents'), t('Add PDF or office documents'), () =>
-      attachments.documentUploads.choose(),
+      attachments.documentInput.click(),
     );
   const emoji = tool('emoji', 'emoji', t('Add emoji'), t('Add emoji'), () =>
     act(emoji, async () => void (await importEmojiPicker()).pickEmoji(text, emoji)),
@@ -132,7 +132,7 @@ export function postForm(options) {
   const written = () => ({
     text: text.value,
     ...(warning.value.trim() && { warning: warning.value.trim() }),
-    ...(attachments.count && filesIn(attachments)),
+    ...(attachments.count && attachments.content),
     ...(poll?.written && { poll: poll.written }),
   });
 
@@ -156,7 +156,7 @@ export function postForm(options) {
     const hasNoText = text.value.split(/\s+/).every(word => isBlank(word) || beginning.split(' ').includes(word));
     const isComplete = (poll?.validate(!hasNoText) ?? true) && (!hasNoText || attachments.count || mayBeEmpty);
     button.disabled = clock.disabled = Boolean(problem) || !isComplete || isWaiting;
-    const waiting = attachments.isConverting ? t('Preparing…') : t('Uploading…');
+    const waiting = attachments.isUploading ? t('Uploading…') : t('Preparing…');
     button.textContent = isWaiting ? waiting : verb;
     const isLocked = isWaiting || isSending;
     [warning, ...form.querySelectorAll('textarea')].forEach(field => (field.readOnly = isLocked));
@@ -284,7 +284,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   function keep() {
     const { text, warning } = form.elements;
     const isNew = text.value === beginning && !warning.value && !attachments.count && !poll.draft && !quoteOf;
-    const draft = { text: text.value, warning: warning.value, ...filesIn(attachments), poll: poll.draft };
+    const draft = { text: text.value, warning: warning.value, ...attachments.content, poll: poll.draft };
     kept.write(isNew ? { group: audience.group, followersOf: audience.followersOf } : addressed(draft));
   }
 
@@ -389,7 +389,7 @@ export async function startDraft(content, isUnsent = false) {
     if (isUnsent) {
       takeBack(content, kept.attachments);
     }
-    kept.write({ ...content, ...filesIn(kept.attachments) });
+    kept.write({ ...content, ...kept.attachments.content });
     kept.drawForm();
     openForm(content);
   }

@@ -75,7 +75,7 @@ export function edit(article, post) {
 function editor(post, close) {
   const { author, index } = post;
   const before = JSON.stringify(requestOf({ ...post, text: textOf(post) }));
-  const attachments = Object.assign(new Attachments(), { pictures: post.pictures, sensitive: post.sensitive });
+  const attachments = new Attachments().show({ pictures: post.pictures, sensitive: post.sensitive });
   attachments.takesDocuments = false;
   const hasDocuments = post.documents?.length > 0;
   const notifiesAnswerers = post.poll?.sheet && !post.poll.sheet.isFinal;
@@ -125,16 +125,13 @@ function editor(post, close) {
   const isChanged = () => attachments.isBusy || JSON.stringify(requestOf(form.written())) !== before;
 
   async function cancel() {
-    if (form.isSending()) {
-      return;
-    }
-    if (!isChanged() || (await confirmDiscarding())) {
+    if (!form.isSending() && (!isChanged() || (await confirmDiscarding()))) {
       discard();
     }
   }
 
   function discard() {
-    attachments.pictures = []; // ends the uploads
+    attachments.show({}); // ends the uploads
     close();
     review();
     if (isDeleted) {

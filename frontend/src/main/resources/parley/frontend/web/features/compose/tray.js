@@ -1,24 +1,22 @@
 /** Shows the pending posts and messages at the bottom of every view. */
-import { observe } from '../../base/follow.js';
+import { follow } from '../../base/follow.js';
 import { formatPercent } from '../../base/text.js';
 import { discard, pending } from '../../drafts/outbox.js';
-import { isUploaded, pendingEntry, problemOf, statesOf } from '../../drafts/pending.js';
+import { filesOf, isUploaded, pendingEntry, problemOf } from '../../drafts/pending.js';
 import { t } from '../../i18n/translate.js';
 import { isCut } from '../../transport/hosts.js';
 import { actionButton } from '../../widgets/action.js';
-import { h, setText } from '../../widgets/dom.js';
+import { h, setRows, setText } from '../../widgets/dom.js';
 import { rewrite } from './composer.js';
+import { stateWords } from './unsent.js';
 
 /** @typedef {import('../../drafts/pending.js').Entry} Entry */
 
 const tray = h('section', { class: 'pending', 'aria-label': t('Not sent yet') });
 
-/** Rows change in place, so that they keep the focus. @type {Map<string, ReturnType<typeof createRow>>} */
-const rows = new Map();
-
 /** @param {Entry} entry */
 function retry(entry) {
-  for (const file of statesOf(entry)) {
+  for (const file of filesOf(entry)) {
     file.retry?.();
   }
 }
@@ -28,11 +26,28 @@ function stageOf(entry) {
   if (isCut()) {
     return t('waiting for connection');
   }
-  return isUploaded(entry) ? (statesOf(entry)[0]?.stage ?? t('Preparing…')) : t('Uploading…');
+  return isUploaded(entry) ? (filesOf(entry).find(file => file.stage)?.stage ?? t('Preparing…')) : t('Uploading…');
 }
 
-/** @param {Entry} entry */
-function createRow({ key, text, fileNames, people }) {
+/** Returns all that changes in an entry's row. @param {Entry} entry */
+function statusOf(entry) {
+  const files = filesOf(entry);
+  const problem = problemOf(entry);
+  const isStopped = Boolean(entry.isHeld || problem);
+  const isMeasured = files.length > 0 && !isStopped && !isUploaded(entry);
+  const sum = files.reduce((sum, file) => sum + (file.uploaded ? 1 : (file.part ?? 0)), 0);
+  return {
+    problem,
+    isStopped,
+    words: isStopped ? stateWords({ ...entry, state: 'refused' }) : stageOf(entry),
+    part: isMeasured ? sum / files.length : undefined,
+    mayRetry: !entry.isHeld && files.some(file => file.retry),
+  };
+}
+
+/** A row changes in place, so that its buttons keep the focus. @param {{id: string}} row */
+function createRow({ id: key }) {
+  const first = /** @type {Entry} */ (pendingEntry(key));
   /** @param {string} action @param {string} label @param {(entry: Entry) => unknown} work */
   function button(action, label, work) {
     const run = () => {
@@ -50,7 +65,7 @@ function createRow({ key, text, fileNames, people }) {
   const progress = h('progress', { 'aria-label': t('Upload') });
   const problem = h('p', { class: 'problem', role: 'alert' });
   const hint = h('small', {}, t('Keep Parley open until this is sent.'));
-  const words = [text, ...fileNames].filter(Boolean).map(word => h('bdi', {}, word));
+  const words = [first.text, ...first.fileNames].filter(Boolean).map(word => h('bdi', {}, word));
   const element = h(
     'div',
     { role: 'group', 'aria-labelledby': `pending-${key}`, 'data-pending': key, tabindex: '-1' },
@@ -60,49 +75,33 @@ function createRow({ key, text, fileNames, people }) {
     hint,
     problem,
   );
-
-  /** @param {Entry} entry */
-  function draw(entry) {
-    const files = statesOf(entry);
-    const isStopped = Boolean(entry.isHeld || problemOf(entry));
-    const isMeasured = files.length > 0 && !isStopped && !isUploaded(entry);
-    const part = isMeasured ? files.reduce((sum, file) => sum + file.part, 0) / files.length : undefined;
-    setText(status, !isStopped ? stageOf(entry) : people ? t('not sent') : t('not posted'));
-    setText(percent, formatPercent(part));
-    setText(problem, problemOf(entry));
-    setText(back, isStopped ? t('Edit') : t('Cancel'));
-    isMeasured ? progress.setAttribute('value', part) : progress.removeAttribute('value');
-    progress.hidden = hint.hidden = isStopped;
-    drop.hidden = !isStopped;
-    again.hidden = entry.isHeld || !files.some(file => file.retry);
-  }
-  return { element, draw };
+  return follow(
+    element,
+    () => statusOf(pendingEntry(key) ?? first),
+    now => {
+      setText(status, now.words);
+      setText(percent, formatPercent(now.part));
+      setText(problem, now.problem);
+      setText(back, now.isStopped ? t('Edit') : t('Cancel'));
+      now.part === undefined ? progress.removeAttribute('value') : progress.setAttribute('value', now.part);
+      progress.hidden = hint.hidden = now.isStopped;
+      drop.hidden = !now.isStopped;
+      again.hidden = !now.mayRetry;
+      makeRoom();
+    },
+  );
 }
 
-function drawTray() {
-  const entries = pending();
-  for (const [key, { element }] of rows) {
-    if (!pendingEntry(key)) {
-      if (element.contains(document.activeElement)) {
-        /** @type {HTMLElement | null} */ (document.querySelector('main h1'))?.focus({ preventScroll: true });
-      }
-      element.remove();
-      rows.delete(key);
+/** Views leave this much room for the tray. */
+const makeRoom = () => document.documentElement.style.setProperty('--pending', `${tray.offsetHeight}px`);
+
+follow(
+  document.body.appendChild(tray),
+  () => pending().map(entry => ({ id: entry.key })),
+  rows => {
+    if (rows.length || tray.firstChild) {
+      setRows(tray, rows, createRow);
+      makeRoom();
     }
-  }
-  for (const entry of entries) {
-    const row = rows.get(entry.key) ?? createRow(entry);
-    if (!rows.has(entry.key)) {
-      rows.set(entry.key, row);
-      tray.append(row.element);
-    }
-    row.draw(entry);
-  }
-  document.documentElement.style.setProperty('--pending', `${tray.offsetHeight}px`); // views leave this much room
-}
-
-document.body.append(tray);
-observe(() => pending().map(entry => [entry, problemOf(entry), stageOf(entry), statesOf(entry)]), drawTray);
-if (pending().length) {
-  drawTray();
-}
+  },
+);

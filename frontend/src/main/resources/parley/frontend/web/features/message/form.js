@@ -10,10 +10,10 @@ import { nameLabel } from '../../widgets/person.js';
 import { keepsDraft, postForm } from '../compose/composer.js';
 import { inOrder } from './message.js';
 
-const NAMED_MAX = 4;
+export const NAMED_MAX = 4;
 
 /** Returns the words that say who can read a message. */
-export function readersWords({ people, hiddenPeople = 0 }) {
+export function readersWords({ people, hiddenPeople = 0 }, create = nameLabel) {
   const number = people.length + hiddenPeople;
   const who = !number
     ? [t('Only the people you name can read this.')]
@@ -24,7 +24,7 @@ export function readersWords({ people, hiddenPeople = 0 }) {
         )
       : rich('{count, plural, one {Only {people} can read this.} other {Only {people} can read this.}}', {
           count: number,
-          people: list(inOrder(people).map(nameLabel)),
+          people: list(inOrder(people).map(name => create(name))),
         });
   return [...who, ' ', t('Whoever runs this server’s machines could, too.')];
 }

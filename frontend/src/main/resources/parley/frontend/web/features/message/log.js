@@ -201,8 +201,4 @@ export class MessageLog {
       this.#isLoading = false;
     }
   }
-
-  end() {
-    this.#observer.disconnect();
-  }
 }

@@ -1,10 +1,10 @@
 /** Shows one talk: its people, its messages with the oldest on top, and the form below them. */
 import { inTurn } from '../../base/async.js';
 import { hear, onDocument, tell } from '../../base/events.js';
-import { onChange } from '../../base/follow.js';
+import { changed, onChange } from '../../base/follow.js';
 import { endDrafts } from '../../drafts/draft.js';
 import { discard, unsentMessages } from '../../drafts/outbox.js';
-import { storedDrafts } from '../../drafts/records.js';
+import { placeFor, storedDrafts } from '../../drafts/records.js';
 import { rich, t } from '../../i18n/translate.js';
 import { community, refreshCommunity } from '../../store/community.js';
 import { introduce, knownOf } from '../../store/people.js';
@@ -16,7 +16,7 @@ import { h, icon, say } from '../../widgets/dom.js';
 import { actionMenu, menuItem } from '../../widgets/menu.js';
 import { nameLink, userLink } from '../../widgets/person.js';
 import { reportSomeoneButton } from '../moderation/dialogs.js';
-import { messageForm, readersWords } from './form.js';
+import { messageForm, NAMED_MAX, readersWords } from './form.js';
 import { isAtEnd, MessageLog, toEnd } from './log.js';
 import { deletedUserIn, facesOf, namedIn, othersOf, unsentMessageList } from './message.js';
 import { readOnlyReason, ruleReason } from './rules.js';
@@ -79,18 +79,15 @@ function remarksOn({ id, people, hiddenPeople, readOnly }, deleted) {
   ].filter(Boolean);
 }
 
-/** Returns whether a new message names other people than the page knows. */
-function namesOthers(message, { people }) {
-  const named = new Set([message.author, ...message.people]);
-  return named.size !== people.length + 1 || people.some(name => !named.has(name));
-}
-
 /** The view of the talk that has the message at this index. `go` shows another view. */
 export async function talkView(index, go) {
   const reader = me();
-  let isStale = false; // something may have happened that the view does not show
-  const missed = () => (isStale = true);
-  const endWaiting = hear({ message: missed, live: ({ detail }) => deletedUserIn(detail) && missed(), listening: missed });
+  let news = 0; // counts what the view may not show yet
+  function outdate() {
+    news++;
+    changed();
+  }
+  const endWaiting = hear({ message: outdate, live: ({ detail }) => deletedUserIn(detail) && outdate(), listening: outdate });
   const first = await load(index).finally(endWaiting);
   const { id } = first.talk;
   const deleted = new Set();
@@ -162,14 +159,14 @@ export async function talkView(index, go) {
     talk = page.talk;
     form.hidden = !talk.people.length || (Boolean(talk.readOnly) && form.draft.isEmpty); // a draft stays in sight
     form.drawReaders(talk);
-    readers.replaceChildren(...(talk.people.length ? readersWords(talk) : []));
-    everybody.replaceChildren(...(talk.people.length > 2 ? othersOf(talk, userLink) : [])); // the heading may be cut
+    // The heading may be cut, so the menu names everybody.
+    readers.replaceChildren(...(talk.people.length ? readersWords(talk, userLink) : []));
+    everybody.replaceChildren(...(talk.people.length > NAMED_MAX ? othersOf(talk, userLink) : []));
     drawDeleted(page);
   }
 
   /** Reads the newest messages again, and the people. */
   const refresh = inTurn(async () => {
-    isStale = false;
     const known = log.indexes;
     try {
       const page = await load(id, {}, Infinity, reader);
@@ -184,7 +181,6 @@ export async function talkView(index, go) {
       }
     }
   });
-  const changed = () => (element.isConnected ? refresh() : missed());
 
   /** Tells the cluster that the reader has seen all messages, if that is so. Otherwise shows how many wait below. */
   async function markRead() {
@@ -228,6 +224,8 @@ export async function talkView(index, go) {
     }
   }
 
+  const isAmong = message => placeFor({ people: namedIn([message]) }) === placeFor({ people: talk.people });
+
   function receive({ detail: message }) {
     if (message.talk !== id) {
       return;
@@ -236,17 +234,12 @@ export async function talkView(index, go) {
     }
     log.steadily(() => (message.kind === 'DELETED' ? log.remove(message.index) : log.add([message])));
     markRead();
-    if (message.kind === 'LEFT' || (message.kind === 'TEXT' && namesOthers(message, talk))) {
-      changed();
+    if (message.kind === 'LEFT' || (message.kind === 'TEXT' && !isAmong(message))) {
+      outdate();
     }
   }
 
-  function forgetDeleted({ detail }) {
-    const name = deletedUserIn(detail);
-    if (name) {
-      log.steadily(() => log.removeAllBy(name));
-    }
-  }
+  const forgetDeleted = ({ detail }) => deletedUserIn(detail) && log.steadily(() => log.removeAllBy(deletedUserIn(detail)));
 
   /** Shows the first unread message if it is not on the screen together with the newest one. */
   function arrive() {
@@ -262,21 +255,23 @@ export async function talkView(index, go) {
 
   // A form that grows must not cover the newest message.
   let footerHeight;
-  const growth = new ResizeObserver(() => {
+  new ResizeObserver(() => {
     const height = footer.offsetHeight;
     if (footerHeight && height > footerHeight) {
       scrollBy({ top: height - footerHeight, behavior: 'instant' });
     }
     footerHeight = height;
-  });
-  growth.observe(footer);
+  }).observe(footer);
   form.addEventListener('keydown', event => event.key === 'Escape' && reveal());
 
-  // Each of these may change who is here, or whether the reader can write.
-  const isRefused = entry => entry.talk === id && entry.state === 'refused';
-  const goneTicks = () => Math.max(0, ...first.talk.people.map(name => knownOf(name).goneAt ?? 0));
-  onChange(element, () => [community.messages, goneTicks(), unsentMessages().filter(isRefused).length], refresh);
-  const endHearing = hear({ message: receive, live: forgetDeleted, listening: changed });
+  // A refusal and each of the others may change who is here, or whether the reader can write.
+  const refusals = () => unsentMessages().filter(entry => entry.talk === id && entry.state === 'refused').length;
+  const goneTicks = () => first.talk.people.map(name => knownOf(name).goneAt);
+  onChange(element, () => [news, refusals(), community.messages, goneTicks()], refresh);
+  const endHearing = hear({ message: receive, live: forgetDeleted, listening: outdate });
+  if (news) {
+    refresh();
+  }
   const endWatching = onDocument(['scroll', 'visibilitychange'], markRead);
   log.renew(first, []);
   log.drawLineBehind(readIndex);
@@ -298,15 +293,10 @@ export async function talkView(index, go) {
       }
       form.resume();
       markRead();
-      if (isStale) {
-        refresh();
-      }
     },
     end: () => {
       endHearing();
       endWatching();
-      growth.disconnect();
-      log.end();
     },
   };
 }

@@ -1,6 +1,7 @@
 /** The list of the reader's talks, and the view for a new message. People read "conversation" for a talk. */
 import { inTurn } from '../../base/async.js';
 import { hear } from '../../base/events.js';
+import { changed, onChange } from '../../base/follow.js';
 import { draftIn } from '../../drafts/draft.js';
 import { placeFor } from '../../drafts/records.js';
 import { rich, t } from '../../i18n/translate.js';
@@ -47,12 +48,7 @@ async function talkWithList(index, go) {
   }
   const list = listView(go, talk.id);
   talk.element.append(list.element);
-  return {
-    ...talk,
-    ready: list.ready,
-    shown: () => [talk, list].forEach(view => view.shown()),
-    end: () => [talk, list].forEach(view => view.end()),
-  };
+  return { ...talk, ready: list.ready, end: () => [talk, list].forEach(view => view.end()) };
 }
 
 /** Returns the others whom a text such as "@bob, carol" names, each once. */
@@ -64,22 +60,12 @@ function namesIn(text) {
 }
 
 function passwordView() {
-  return {
-    title: t('Messages'),
-    element: h(
-      'div',
-      {},
-      h('h1', { tabindex: '-1' }, t('Messages')),
-      h(
-        'p',
-        { class: 'notice' },
-        rich(
-          'Messages need a password, because anybody can use the name {name} now. Ask an administrator for a link that sets one.',
-          { name: me() },
-        ),
-      ),
-    ),
-  };
+  const words = rich(
+    'Messages need a password, because anybody can use the name {name} now. Ask an administrator for a link that sets one.',
+    { name: me() },
+  );
+  const title = t('Messages');
+  return { title, element: h('div', {}, h('h1', { tabindex: '-1' }, title), h('p', { class: 'notice' }, words)) };
 }
 
 // ------------------------------------------------------------ the list
@@ -180,24 +166,21 @@ function listView(go, current) {
         more,
         loadRuleNotice(),
       );
-  let isStale = false;
-  const changed = () => (element.isConnected ? refresh() : (isStale = true));
-  const ready = refresh();
+  let news = 0;
+  function outdate() {
+    news++;
+    changed();
+  }
+  onChange(element, () => news, refresh);
   return {
     title: t('Messages'),
     element,
-    ready,
+    ready: refresh(),
     keys: { m: () => go(addressTo([])) },
-    shown: () => {
-      if (isStale) {
-        isStale = false;
-        refresh();
-      }
-    },
     end: hear({
-      message: changed,
-      live: ({ detail }) => (detail.inbox || deletedUserIn(detail)) && changed(),
-      listening: changed,
+      message: outdate,
+      live: ({ detail }) => (detail.inbox || deletedUserIn(detail)) && outdate(),
+      listening: outdate,
     }),
   };
 }
@@ -206,8 +189,7 @@ function listView(go, current) {
 
 /** Returns the reader's talk with exactly these people; nothing if there is none, or no answer. */
 async function talkWith(people) {
-  const parameters = new URLSearchParams(people.map(name => ['people', name]));
-  const answer = people.length > 0 && (await call('GET', `${talksAddress()}?${parameters}`).catch(() => {}));
+  const answer = people.length > 0 && (await call('GET', talksAddress() + query({ people })).catch(() => {}));
   return answer?.talks?.[0];
 }
 
