@@ -7,6 +7,7 @@ import com.google.common.collect.Table;
 import com.google.common.primitives.Longs;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +76,14 @@ public final class Inboxes implements NoticeListener, AccessListener {
   /** The pace for renewing kept counts. It serves 15,000 inboxes in 150 s. */
   private static final int KEPT_PER_SECOND = 100;
 
-  /** Kept counts wait at least this long, until a restarted frontend is warm. */
+  /** The kept counts of a crowd wait at least this long, until a restarted frontend is warm. */
   private static final int KEPT_MS_MIN = 120_000;
+
+  /** Up to this many kept counts are no crowd. */
+  private static final int FEW_KEPT_MAX = 100;
+
+  /** They wait only this long, so that a badge shows a deletion within 30 s. */
+  private static final int FEW_KEPT_MS = 20_000;
 
   /** Such inboxes wait while this many counts are under way. */
   private static final int COUNTING_MAX = 32;
@@ -93,6 +100,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
   private final Table<String, Owner, UserInbox> byOwner = HashBasedTable.create();
   private final AlertIndex<UserInbox> alerts = new AlertIndex<>();
   private final Set<UserInbox> counting = new LinkedHashSet<>();
+  private final Set<UserInbox> kept = new HashSet<>();
   private final Pacer<UserInbox> pacer;
   private final Pacer<UserInbox> firstCounts;
   private final Pacer<UserInbox> keptCounts;
@@ -127,7 +135,8 @@ public final class Inboxes implements NoticeListener, AccessListener {
     if (inbox.isCounted()) {
       watch.deliverInbox(inbox.message);
     } else if (keepsCounts) {
-      loop.after(KEPT_MS_MIN, () -> keptCounts.add(inbox));
+      kept.add(inbox);
+      loop.after(FEW_KEPT_MS, () -> queueRenewal(inbox));
     } else if (inbox.state != State.COUNTING) {
       inbox.account = services.access().cached(owner.user());
       inbox.changed = true;
@@ -135,6 +144,14 @@ public final class Inboxes implements NoticeListener, AccessListener {
       if (services.congestion().isBehind()) {
         loop.after(FIRST_WAIT_MS_MAX, () -> pacer.add(inbox));
       }
+    }
+  }
+
+  private void queueRenewal(UserInbox inbox) {
+    if (kept.size() <= FEW_KEPT_MAX) {
+      keptCounts.add(inbox);
+    } else {
+      loop.after(KEPT_MS_MIN - FEW_KEPT_MS, () -> keptCounts.add(inbox));
     }
   }
 
@@ -166,6 +183,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
       byOwner.remove(owner.user(), owner);
       alerts.remove(inbox);
       counting.remove(inbox);
+      kept.remove(inbox);
       pacer.remove(inbox);
       firstCounts.remove(inbox);
       keptCounts.remove(inbox);
@@ -351,6 +369,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
     private void count() {
       state = State.COUNTING;
       counting.add(this);
+      kept.remove(this);
       changed = false;
       // After a failure, the streams keep their old count until the next change.
       Requester job = Requester.of(this::isWanted, why -> pause());

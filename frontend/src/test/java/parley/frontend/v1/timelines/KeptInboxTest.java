@@ -5,7 +5,9 @@ import static parley.frontend.fake.Simulation.runUntil;
 import static parley.log.PostCommands.React.Kind.LIKE;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -163,8 +165,25 @@ class KeptInboxTest {
 
     assertThat(stream.texts()).containsExactly("missed");
     assertThat(stream.inboxes()).isEmpty();
-    Simulation.advance(Duration.ofMinutes(2));
+    Simulation.advance(Duration.ofSeconds(25));
     assertThat(stream.inboxes()).map(Inbox::getUnread).containsExactly(0);
+  }
+
+  @Test
+  void aCrowdWaitsForTwoMinutes() {
+    List<String> users = IntStream.range(0, 101).mapToObj(i -> "parent" + i).toList();
+    List<String> tokens = users.stream().map(user -> "Bearer " + store.signUp(user)).toList();
+    Simulation.advance(AT_ONCE);
+    List<WatchStream> streams = new ArrayList<>();
+    for (int i = 0; i < users.size(); i++) {
+      String request = "user: '%s' cursor: '%s' %s".formatted(users.get(i), cursor(), OPTIONS);
+      streams.add(cluster.groupClient(2, tokens.get(i)).watch(request));
+    }
+
+    Simulation.advance(Duration.ofSeconds(110));
+    assertThat(streams).allSatisfy(stream -> assertThat(stream.inboxes()).isEmpty());
+    Simulation.advance(Duration.ofSeconds(20));
+    assertThat(streams).allSatisfy(stream -> assertThat(stream.inboxes()).hasSize(1));
   }
 
   @Test
