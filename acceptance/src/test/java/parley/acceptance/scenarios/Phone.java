@@ -35,6 +35,7 @@ final class Phone implements AutoCloseable {
   private final Reader reader;
   private final String username;
   private final String language;
+  private final String script;
   private final Map<String, String> catalogue;
   private final SoftAssertions findings;
 
@@ -56,9 +57,16 @@ final class Phone implements AutoCloseable {
     if (language.equals(PSEUDO)) {
       catalogue.replaceAll((key, text) -> "⟦" + text + "⟧");
     }
+    script = resource("phone.js");
+    prepareTab();
+  }
+
+  /** Makes the present tab a phone's. A second tab needs this before it loads the page. */
+  Phone prepareTab() {
     reader.usePhone();
     reader.useLanguage(language);
-    reader.prepare(resource("phone.js"));
+    reader.prepare(script);
+    return this;
   }
 
   private static String resource(String name) throws IOException {
