@@ -1,7 +1,8 @@
 /** The section of the settings in which the reader manages second factors. */
 
 import { t } from '../../i18n/translate.js';
-import { h } from '../../widgets/dom.js';
+import { problemText } from '../../widgets/action.js';
+import { h, say } from '../../widgets/dom.js';
 import { confirmIdentity } from '../entrance/confirm-identity.js';
 import { authenticatorPart } from './authenticator.js';
 import { loadFactors } from './changes.js';
@@ -74,7 +75,7 @@ export async function factorSettings(onchange) {
       }
     } finally {
       if (section.isConnected) {
-        await reload();
+        reload().catch(error => say(problemText(error))); // an error of the dialog does not wait for this
       }
     }
   }
