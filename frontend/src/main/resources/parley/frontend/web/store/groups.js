@@ -152,8 +152,8 @@ export const setMember = (name, member, roles) =>
 export const removeMember = (name, member, ifRole) =>
   call('DELETE', path`/v1/groups/${name}/members/${member}` + query({ user: me(), ifRole }));
 
-/** Ends the reader's own. After a refusal, too, the page shows her present role. @param {Group} shown */
-export const leaveGroup = ({ name, role }) => removeMember(name, me(), role).finally(refreshGroups);
+/** Ends the reader's own. After a refusal, too, the page shows her present role. An error does not wait for that. @param {Group} shown */
+export const leaveGroup = ({ name, role }) => removeMember(name, me(), role).finally(() => void refreshGroups());
 
 /** @param {string} name @param {Record<string, unknown>} choices `notify`, `hideFromHome` or `readIndex` */
 export async function saveChoices(name, choices) {

@@ -12,13 +12,13 @@ const importSecondStep = onDemand(() => import('./second-step.js'));
 export class Cancelled extends Error {}
 
 /**
- * Returns the options for `getPasskey`. The call saves nothing, and the page also sends it by itself.
+ * Returns the options for `getPasskey`.
  *
  * @param {{name?: string, ticket?: string}} [body] empty for a passkey that signs in by itself
  * @returns {Promise<string>}
  */
-export const passkeyChallenge = async (body = {}) =>
-  (await call('POST', '/v1/passkey-challenges', { body, proving: true, inBackground: true })).json;
+export const passkeyChallenge = async (body = {}, inBackground = false) =>
+  (await call('POST', '/v1/passkey-challenges', { body, proving: true, inBackground })).json;
 
 /**
  * Turns a refusal with this status into an error about a field.

@@ -1,6 +1,7 @@
 /** The parts of an invitation's view that are about its groups. */
 import { list, rich, t } from '../../i18n/translate.js';
-import { groupNamed, isMember, join, refreshGroups } from '../../store/groups.js';
+import { isMember, join } from '../../store/groups.js';
+import { call, path } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { h, say } from '../../widgets/dom.js';
 import { choice, form } from '../../widgets/form.js';
@@ -34,8 +35,7 @@ export function invitedGroups(invitation) {
 export function joinForm(names, code, go) {
   async function accept() {
     for (const name of names) {
-      await refreshGroups();
-      if (!isMember(groupNamed(name))) {
+      if (!isMember(await call('GET', path`/v1/groups/${name}`))) {
         await join(name, code).catch(async error => {
           if (name === names[0] || error.status !== 403) {
             throw error;

@@ -52,7 +52,7 @@ export function passkeySignIn(done) {
   async function suggested(signal) {
     await communityKnown();
     const isOffered = passkeysWork(community) && (await PublicKeyCredential.isConditionalMediationAvailable?.());
-    return isOffered ? getPasskey(await passkeyChallenge(), { mediation: 'conditional', signal }) : undefined;
+    return isOffered ? getPasskey(await passkeyChallenge({}, true), { mediation: 'conditional', signal }) : undefined;
   }
 
   async function suggest() {

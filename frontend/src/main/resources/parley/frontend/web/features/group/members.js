@@ -101,7 +101,7 @@ function requestRow(group, member) {
   /** @param {boolean} approves */
   const decide = approves =>
     (approves ? setMember(group.name, name, { ifRole }) : removeMember(group.name, name, ifRole)).finally(
-      refreshGroups,
+      () => void refreshGroups(),
     );
   return row(member, requestButtons(member, name, decide));
 }

@@ -32,7 +32,11 @@ async function choose(offer, shown, save, hint) {
     offer.quote && group('quotePolicy', t('Quotes'), QUOTERS),
     hint && h('p', { class: 'muted' }, hint),
   ];
-  const submit = async (/** @type {Policies} */ values) => save(changesOf(values, shown));
+  /** @param {Policies} values */
+  function submit(values) {
+    const changes = changesOf(values, shown);
+    return Object.keys(changes).length && save(changes);
+  }
   await ask(offerTitle(offer), fields, t('Save'), submit, 'primary');
 }
 

@@ -8,7 +8,7 @@ import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, icon, say, showing } from '../../widgets/dom.js';
-import { changesOf, field } from '../../widgets/form.js';
+import { field } from '../../widgets/form.js';
 import { menuItem, menuWith } from '../../widgets/menu.js';
 import { blockPerson, followButton, muteEnd, mutePerson } from '../../widgets/relations.js';
 import { addressTo } from '../compose/composer.js';
@@ -85,7 +85,7 @@ function messageButton(name) {
 function editNote(name) {
   const { note = '' } = relationshipTo(name) ?? {};
   const input = h('textarea', { name: 'note', rows: '4', maxlength: '2000', dir: 'auto' }, note);
-  const save = (/** @type {Relationship} */ values) => saveRelationship(name, changesOf(values, { note }));
+  const save = (/** @type {Relationship} */ values) => values.note === note || saveRelationship(name, values);
   return ask(
     t('Private note'),
     [field(t('Note'), input, t('Only you can see this note.'))],
