@@ -85,7 +85,11 @@ function forAuthor(row, post) {
       draw(await load(post, 1).catch(() => undefined)); // a click on the button shows the error
     }
   });
-  return follow(row, () => [answerCount(), postOf(post).editTime], () => observer.observe(row)); // about once a minute
+  return follow(
+    row,
+    () => [answerCount(), postOf(post).editTime],
+    () => observer.observe(row),
+  ); // about once a minute
 }
 
 /** @param {HTMLElement} row @param {Post} post */
