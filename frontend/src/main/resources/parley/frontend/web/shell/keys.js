@@ -3,7 +3,7 @@ import { recall } from '../base/storage.js';
 import { t } from '../i18n/translate.js';
 import { access } from '../store/community.js';
 import { me } from '../transport/session.js';
-import { openDialog } from '../widgets/dialog.js';
+import { closingButtons, openDialog } from '../widgets/dialog.js';
 import { h } from '../widgets/dom.js';
 import { go, main, openArticle, reading, shown } from './router.js';
 
@@ -83,7 +83,7 @@ const ACTIONS = {
         { class: 'keys' },
         KEYS.map(([key, what]) => h('div', {}, h('dt', {}, h('kbd', {}, key)), h('dd', {}, what))),
       ),
-      h('form', { method: 'dialog', class: 'buttons' }, h('button', { class: 'primary' }, t('Close'))),
+      closingButtons(h('button', { class: 'primary' }, t('Close'))),
     ),
   Enter: () => openArticle(document.activeElement),
 };

@@ -168,7 +168,8 @@ export async function ask(question, fields, button, action, look = 'danger', ref
   const heading = h('h2', {}, question);
   let outcome = Promise.resolve(false);
   const content = fields.map(part => (part && typeof part === 'string' ? h('p', {}, part) : part));
-  const element = form([heading, ...content], button, async values => {
+  /** @param {unknown} values */
+  async function submit(values) {
     const running = Promise.resolve(action(values, () => dialog.open));
     outcome = running.then(
       () => true,
@@ -176,11 +177,9 @@ export async function ask(question, fields, button, action, look = 'danger', ref
     );
     await running;
     dialog.close();
-  });
-  const submit = element.lastChild.firstChild;
-  submit.className = look;
-  submit.dataset.action = 'confirm';
-  submit.before(cancelButton(refusal));
+  }
+  const attributes = { class: look, 'data-action': 'confirm' };
+  const element = form([heading, ...content], button, submit, attributes, cancelButton(refusal));
   const { dialog, closed } = openDialog(heading.textContent, element);
   await closed;
   return outcome; // the reader may have closed the dialog while the action ran

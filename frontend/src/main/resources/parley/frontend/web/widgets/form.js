@@ -8,6 +8,10 @@ import { saving } from './unsaved.js';
 export const choice = (attributes, ...label) =>
   h('label', { class: 'choice' }, h('input', attributes), h('span', {}, label));
 
+/** @param {string} name @param {any[][]} options values and labels @param {unknown} [chosen] */
+export const select = (name, options, chosen) =>
+  h('select', { name }, ...options.map(([value, label]) => h('option', { value, selected: value === chosen }, label)));
+
 /** Creates an error about a field of a {@link form}. @param {string} field @param {string | undefined} message */
 export const wrong = (field, message) => Object.assign(new Error(message), { field });
 
@@ -61,10 +65,12 @@ export const changesOf = (values, shown) =>
  * @param {unknown[]} fields
  * @param {unknown} button the label
  * @param {(values: any) => unknown} action gets the fields' values by name, and returns false if it has saved nothing
+ * @param {Record<string, unknown>} [attributes] of the button
+ * @param {Element} [before] another button
  */
-export function form(fields, button, action) {
+export function form(fields, button, action, attributes, before) {
   const problem = h('p', { class: 'problem', role: 'alert' });
-  const submit = h('button', { class: 'primary' }, button);
+  const submit = h('button', { class: 'primary', ...attributes }, button);
 
   function save() {
     problem.replaceChildren();
@@ -97,7 +103,7 @@ export function form(fields, button, action) {
     act(submit, save, showError);
   }
 
-  const buttons = h('div', { class: 'buttons' }, submit);
+  const buttons = h('div', { class: 'buttons' }, before, submit);
   const element = h(
     'form',
     { novalidate: true, 'data-saves': true, onsubmit },

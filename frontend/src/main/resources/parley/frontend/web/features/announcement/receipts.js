@@ -7,7 +7,7 @@ import { postOf } from '../../store/posts.js';
 import { call, path, query } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
-import { openDialog } from '../../widgets/dialog.js';
+import { closingButtons, openDialog } from '../../widgets/dialog.js';
 import { h, icon } from '../../widgets/dom.js';
 import { avatar, nameLink } from '../../widgets/person.js';
 import { isRead, markRead } from './unread.js';
@@ -55,7 +55,7 @@ function showUnread(post, first) {
     h('p', {}, isComplete ? t('Everyone has marked it as read.') : t('These people haven’t marked it as read:')),
     people,
     more,
-    h('form', { method: 'dialog', class: 'buttons' }, h('button', { 'data-action': 'close' }, t('Close'))),
+    closingButtons(h('button', { 'data-action': 'close' }, t('Close'))),
   );
   people.addEventListener(
     'click',

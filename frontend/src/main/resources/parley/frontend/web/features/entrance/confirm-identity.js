@@ -53,15 +53,8 @@ async function byDialog() {
   }
 
   const title = t('Confirm it’s you');
-  const element = form(
-    [
-      h('input', { type: 'text', autocomplete: 'username', value: me(), hidden: true }),
-      passwordField(t('Password'), 'password'),
-    ],
-    t('Continue'),
-    submit,
-  );
-  element.querySelector('.buttons').prepend(cancelButton());
+  const username = h('input', { type: 'text', autocomplete: 'username', value: me(), hidden: true });
+  const element = form([username, passwordField(t('Password'), 'password')], t('Continue'), submit, {}, cancelButton());
   const { dialog, closed } = openDialog(
     title,
     h('h2', {}, title),

@@ -13,10 +13,8 @@ const RENEWAL_MS = 300_000;
 
 /** Creates a button that shows the errors of its action. @param {() => Promise<void>} action */
 export function passkeyButton(action) {
-  const element = form([], t('Sign in with a passkey'), action);
+  const element = form([], t('Sign in with a passkey'), action, { class: null, 'data-action': 'passkey' });
   element.className = 'passkey';
-  element.querySelector('button').className = '';
-  element.querySelector('button').dataset.action = 'passkey';
   return element;
 }
 

@@ -112,8 +112,7 @@ export async function askForSecondFactor({ name, ticket, methods }, send, note) 
 
   /** @param {string} method */
   function draw(method) {
-    const element = form([METHODS[method].content()], t('Continue'), submit);
-    element.querySelector('.buttons').prepend(cancelButton());
+    const element = form([METHODS[method].content()], t('Continue'), submit, {}, cancelButton());
     step.replaceChildren(element, ...usable.filter(other => other !== method).map(offer));
     element.querySelector('input, .primary').focus();
     return element;

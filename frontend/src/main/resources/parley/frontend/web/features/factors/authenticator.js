@@ -2,13 +2,13 @@
 import { t } from '../../i18n/translate.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
-import { h, say } from '../../widgets/dom.js';
+import { h } from '../../widgets/dom.js';
 import { field, wrong } from '../../widgets/form.js';
 import { actionMenu, menuItem } from '../../widgets/menu.js';
 import { qrCode } from '../../widgets/qr-code.js';
 import { copyButton } from '../../widgets/secret.js';
-import { callFresh, factorHeading, lastFactorWarning, otherSessionsChoice } from './changes.js';
-import { showFirstCodes } from './recovery-codes.js';
+import { callFresh, factorHeading, lastFactorWarning } from './changes.js';
+import { addFactor } from './recovery-codes.js';
 
 /** @typedef {import('./changes.js').Factors} Factors */
 
@@ -42,25 +42,19 @@ async function setUp(factors) {
     ),
     secretElement(created),
     field(t('6-digit code from the app'), input),
-    otherSessionsChoice(factors),
   ];
-  /** @type {Factors | undefined} */
-  let after;
-  /** @param {Record<string, string>} values */
-  async function turnOn({ code, endOtherSessions }) {
+  const title = t('Set up an authenticator app');
+  const dialog = { title, fields, button: t('Turn on'), success: t('Authenticator app turned on') };
+  await addFactor(factors, dialog, ({ code }, endOtherSessions) => {
     if (!code.trim()) {
       throw wrong('code', t('This can’t be empty.'));
     }
-    const body = { secret: created.secret, code, endOtherSessions: Boolean(endOtherSessions) };
-    after = await callFresh('PUT', '/authenticator', body).catch(error => {
+    return callFresh('PUT', '/authenticator', { secret: created.secret, code, endOtherSessions }).catch(error => {
       throw error.reason === 'WRONG_CODE'
         ? wrong('code', t('That code is wrong. Enter the app’s current code, and check your phone’s clock.'))
         : error;
     });
-    say(t('Authenticator app turned on'));
-  }
-  await ask(t('Set up an authenticator app'), fields, t('Turn on'), turnOn, 'primary');
-  await showFirstCodes(factors, after);
+  });
 }
 
 /** @param {Factors} factors */

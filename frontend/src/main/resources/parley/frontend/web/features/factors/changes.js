@@ -3,7 +3,6 @@ import { t } from '../../i18n/translate.js';
 import { call, path, Refused } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { h } from '../../widgets/dom.js';
-import { choice } from '../../widgets/form.js';
 import { confirmIdentity } from '../entrance/confirm-identity.js';
 import { signOnAgain } from '../entrance/sign-on.js';
 
@@ -40,10 +39,6 @@ export async function callFresh(method, address, body, options) {
     throw error;
   }
 }
-
-/** Creates the checkbox `endOtherSessions`, if the reader is adding the first factor. @param {Factors} factors */
-export const otherSessionsChoice = ({ enabled }) =>
-  !enabled && choice({ type: 'checkbox', name: 'endOtherSessions', checked: true }, t('Sign out other devices'));
 
 /** Creates the warning before a removal, if the reader has only one factor. @param {Factors} factors */
 export const lastFactorWarning = ({ passkeys = [], authenticator, required }) =>

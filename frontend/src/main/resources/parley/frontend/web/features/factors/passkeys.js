@@ -5,13 +5,13 @@ import { community } from '../../store/community.js';
 import { path, unlessGone } from '../../transport/call.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
-import { h, say } from '../../widgets/dom.js';
+import { h } from '../../widgets/dom.js';
 import { field, wrong } from '../../widgets/form.js';
 import { actionMenu, menuItem } from '../../widgets/menu.js';
 import { device, deviceName } from '../entrance/credentials.js';
 import { createPasskey, passkeysWork } from '../entrance/webauthn.js';
-import { callFresh, factorHeading, lastFactorWarning, otherSessionsChoice } from './changes.js';
-import { showFirstCodes } from './recovery-codes.js';
+import { callFresh, factorHeading, lastFactorWarning } from './changes.js';
+import { addFactor } from './recovery-codes.js';
 
 /** @typedef {import('./changes.js').Factors} Factors */
 /** @typedef {Record<string, any>} Passkey of parley.proto */
@@ -24,8 +24,8 @@ const LABEL_LENGTH_MAX = 66;
 const labelField = value =>
   field(t('Name'), h('input', { name: 'label', value, maxlength: LABEL_LENGTH_MAX, autocomplete: 'off', dir: 'auto' }));
 
-/** @param {Record<string, string>} values @returns {Promise<Factors>} */
-async function register({ label, endOtherSessions }) {
+/** @param {Record<string, string>} values @param {boolean} endOtherSessions */
+async function register({ label }, endOtherSessions) {
   // The device would keep a passkey that the host then refuses.
   if (!label.trim()) {
     throw wrong('label', t('This can’t be empty.'));
@@ -35,26 +35,17 @@ async function register({ label, endOtherSessions }) {
   if (!passkey) {
     throw new Error(t('No passkey was created. Try again, or use another device or security key.'));
   }
-  const body = { passkey, label, endOtherSessions: Boolean(endOtherSessions) };
-  return callFresh('POST', '/passkeys', body);
+  return callFresh('POST', '/passkeys', { passkey, label, endOtherSessions });
 }
 
 /** @param {Factors} factors */
-async function add(factors) {
+function add(factors) {
   const fields = [
     h('p', {}, t('Choose a name that you’ll recognize. Your browser then asks where to save the passkey.')),
     labelField(deviceName(device())),
-    otherSessionsChoice(factors),
   ];
-  /** @type {Factors | undefined} */
-  let after;
-  /** @param {Record<string, string>} values */
-  async function submit(values) {
-    after = await register(values);
-    say(t('Passkey added'));
-  }
-  await ask(t('Add a passkey'), fields, t('Continue'), submit, 'primary');
-  await showFirstCodes(factors, after);
+  const dialog = { title: t('Add a passkey'), fields, button: t('Continue'), success: t('Passkey added') };
+  return addFactor(factors, dialog, register);
 }
 
 /** @param {Passkey} passkey */

@@ -3,9 +3,10 @@ import { t } from '../../i18n/translate.js';
 import { community } from '../../store/community.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
-import { sure } from '../../widgets/dialog.js';
-import { h } from '../../widgets/dom.js';
+import { ask, sure } from '../../widgets/dialog.js';
+import { h, say } from '../../widgets/dom.js';
 import { save } from '../../widgets/download.js';
+import { choice } from '../../widgets/form.js';
 import { copyButton, showSecret } from '../../widgets/secret.js';
 import { callFresh, factorHeading } from './changes.js';
 
@@ -46,16 +47,26 @@ async function renew(explanation) {
 }
 
 /**
- * Shows the codes that come with the first factor. They are missing if a host died before it sent them, or if another
- * device was faster.
+ * Asks for a new factor, and then shows the codes that come with the first one. They are missing if a host died before
+ * it sent them, or if another device was faster.
  *
  * @param {Factors} before
- * @param {Factors | undefined} after the response of the call that has added a factor, if there was one
+ * @param {{title: string, fields: unknown[], button: string, success: string}} dialog
+ * @param {(values: Record<string, string>, endOtherSessions: boolean) => Promise<Factors>} register
  */
-export async function showFirstCodes(before, after) {
-  if (after?.recoveryCodes?.length) {
-    await showCodes(after.recoveryCodes);
-  } else if (after && !before.enabled) {
+export async function addFactor(before, { title, fields, button, success }, register) {
+  /** @type {string[] | undefined} */
+  let codes;
+  /** @param {Record<string, string>} values */
+  async function submit(values) {
+    codes = (await register(values, Boolean(values.endOtherSessions))).recoveryCodes;
+    say(success);
+  }
+  const signOut = choice({ type: 'checkbox', name: 'endOtherSessions', checked: true }, t('Sign out other devices'));
+  const isAdded = await ask(title, [...fields, !before.enabled && signOut], button, submit, 'primary');
+  if (codes?.length) {
+    await showCodes(codes);
+  } else if (isAdded && !before.enabled) {
     await renew(t('Your account already has recovery codes. If you haven’t saved them, replace them now.'));
   }
 }

@@ -2,7 +2,7 @@
 import { list, rich, t } from '../../i18n/translate.js';
 import { pages } from '../../transport/call.js';
 import { actionButton } from '../../widgets/action.js';
-import { ask, openDialog } from '../../widgets/dialog.js';
+import { ask, closingButtons, openDialog } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
 import { nameLabel } from '../../widgets/person.js';
 import { unlinkWarning } from '../entrance/sign-on.js';
@@ -104,6 +104,6 @@ export async function offerPasswords() {
     t('Users without a password'),
     h('h2', {}, t('Users without a password')),
     passwordOffer(found),
-    h('form', { method: 'dialog', class: 'buttons' }, h('button', {}, t('Close'))),
+    closingButtons(h('button', {}, t('Close'))),
   ).closed;
 }

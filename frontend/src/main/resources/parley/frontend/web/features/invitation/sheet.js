@@ -3,7 +3,7 @@ import { until } from '../../base/text.js';
 import { list, rich, t } from '../../i18n/translate.js';
 import { community } from '../../store/community.js';
 import { call } from '../../transport/call.js';
-import { openDialog } from '../../widgets/dialog.js';
+import { closingButtons, openDialog } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
 import { field } from '../../widgets/form.js';
 import { qrCode } from '../../widgets/qr-code.js';
@@ -157,9 +157,7 @@ export async function handOver(cards, explanation) {
     sheet,
     lines,
     status,
-    h(
-      'form',
-      { method: 'dialog', class: 'buttons' },
+    closingButtons(
       h(
         'button',
         { type: 'button', 'data-action': 'print', onclick: printSheet, ...(count > 1 && primary) },

@@ -36,7 +36,7 @@ function invitationForm(picker, made) {
     linkCount.readOnly = length > 0;
     linkCount.value = length || 1;
   };
-  const making = form(
+  return form(
     [
       field(
         t('Labels (optional)'),
@@ -69,9 +69,8 @@ function invitationForm(picker, made) {
         t('Anyone who has a link can join.'),
       );
     },
+    { 'data-action': 'make-links' },
   );
-  making.querySelector('button').dataset.action = 'make-links';
-  return making;
 }
 
 /**

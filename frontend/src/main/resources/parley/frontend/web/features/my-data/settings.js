@@ -4,7 +4,7 @@ import { t } from '../../i18n/translate.js';
 import { token } from '../../transport/session.js';
 import { act } from '../../widgets/action.js';
 import { h } from '../../widgets/dom.js';
-import { field, form, wrong } from '../../widgets/form.js';
+import { field, form, select, wrong } from '../../widgets/form.js';
 import { downloadArchive } from '../entrance/archive.js';
 import { reviewAndImport } from './dialogs.js';
 
@@ -16,12 +16,6 @@ const KINDS = {
   blocks: t('Blocked people'),
 };
 
-/** @param {string} action @param {HTMLFormElement} element */
-function withAction(action, element) {
-  element.querySelector('button')?.setAttribute('data-action', action);
-  return element;
-}
-
 function archiveForm() {
   if (!token()) {
     return h('p', { class: 'muted' }, t('Your account needs a password before you can download your data.'));
@@ -29,12 +23,13 @@ function archiveForm() {
   const contents = t(
     'Download one ZIP file with your profile, posts, messages, pictures, documents, follows and lists. It includes private conversations, so keep it safe.',
   );
-  return withAction('export', form([h('p', { class: 'muted' }, contents)], t('Download my data'), downloadArchive));
+  return form([h('p', { class: 'muted' }, contents)], t('Download my data'), downloadArchive, {
+    'data-action': 'export',
+  });
 }
 
 function importForm() {
-  const options = Object.entries(KINDS).map(([value, label]) => h('option', { value }, label));
-  const kind = h('select', { name: 'importKind' }, options);
+  const kind = select('importKind', Object.entries(KINDS));
   const input = h('input', { type: 'file', name: 'importFile', onchange: () => act(input, guess) });
   async function guess() {
     const [file] = input.files;
@@ -60,7 +55,7 @@ function importForm() {
     field(t('Import follows, lists, mutes or blocks from a CSV file'), input, hint),
     field(t('What does the file contain?'), kind),
   ];
-  return withAction('import', form(fields, t('Check file'), review));
+  return form(fields, t('Check file'), review, { 'data-action': 'import' });
 }
 
 /** Creates the section of the settings. */

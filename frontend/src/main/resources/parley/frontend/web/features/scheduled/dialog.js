@@ -3,7 +3,7 @@ import { inputTime, until } from '../../base/text.js';
 import { requestOf } from '../../drafts/outbox.js';
 import { explain } from '../../i18n/errors.js';
 import { t } from '../../i18n/translate.js';
-import { call } from '../../transport/call.js';
+import { call, newRequestId } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
@@ -52,7 +52,7 @@ const showTime = saved => say(t('Scheduled: {time}', { time: until(saved.publish
  * @param {any} post as for the outbox's `send`
  */
 export function schedule(post) {
-  const requestId = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  const requestId = newRequestId();
   const body = {
     post: { ...requestOf(post), author: me(), requestId },
     group: post.group,

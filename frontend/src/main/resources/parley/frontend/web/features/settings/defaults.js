@@ -4,7 +4,7 @@ import { publicTitle, refreshCommunity } from '../../store/community.js';
 import { call, path } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { h } from '../../widgets/dom.js';
-import { choice, field } from '../../widgets/form.js';
+import { choice, field, select } from '../../widgets/form.js';
 import { savingAtOnce } from '../../widgets/saving.js';
 import { QUOTERS } from '../policy/dialog.js';
 
@@ -45,7 +45,6 @@ export async function postingSettings() {
     h('small', {}, t('This needs a locked account. You can choose another audience for each post.')),
   );
   const language = field(t('Language'), h('select', { name: 'language' }, languageOptions(saved.language ?? '')));
-  const quoters = Object.entries(QUOTERS).map(([value, label]) => h('option', { value }, label));
   const limitTalks = choice(
     { type: 'checkbox', name: 'limitNewTalks' },
     t('Accept new conversations only from people I follow'),
@@ -57,7 +56,7 @@ export async function postingSettings() {
     { 'data-posting': true },
     h('h2', {}, t('New posts')),
     language,
-    field(t('Who can quote'), h('select', { name: 'quotePolicy' }, quoters)),
+    field(t('Who can quote'), select('quotePolicy', Object.entries(QUOTERS))),
     unlisted,
     followersOnly,
   );

@@ -7,7 +7,7 @@ import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
-import { changesOf, choice, field, wrong } from '../../widgets/form.js';
+import { changesOf, choice, field, select, wrong } from '../../widgets/form.js';
 import { showingLoaded } from '../../widgets/loaded.js';
 
 /** @typedef {import('../../store/filters.js').Filter} Filter */
@@ -23,14 +23,6 @@ const ACTIONS = { WARN: t('Show a warning first'), BLUR: t('Hide the pictures'),
 const DURATIONS = { 0: t('Never'), 3600: t('In an hour'), 86400: t('In a day'), 604800: t('In a week') };
 
 const address = () => path`/v1/users/${me()}/filters`;
-
-/** @param {string} name @param {string[][]} options values and labels @param {string} [selected] */
-const select = (name, options, selected) =>
-  h(
-    'select',
-    { name },
-    ...options.map(([value, label]) => h('option', { value, selected: value === selected }, label)),
-  );
 
 /** @param {Filter} [filter] */
 const hasWholeWords = filter => (filter?.keywords ?? []).every(keyword => keyword.wholeWord);

@@ -8,11 +8,11 @@ import { remember } from '../../base/storage.js';
 import { formatNumber, inputTime } from '../../base/text.js';
 import { requestOf } from '../../drafts/outbox.js';
 import { t } from '../../i18n/translate.js';
-import { call } from '../../transport/call.js';
+import { call, newRequestId } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say, setText } from '../../widgets/dom.js';
-import { field } from '../../widgets/form.js';
+import { field, select } from '../../widgets/form.js';
 import { markProblems } from '../poll/input.js';
 import { ownZone, timeText } from './event.js';
 
@@ -30,10 +30,6 @@ function countText(start, repeat) {
   const count = Math.floor(daysOf(start, repeat) / (7 * repeat.everyWeeks)) + 1;
   return t('{count, plural, one {# date} other {# dates}}', { count });
 }
-
-/** @param {string} name @param {[number, string][]} options @param {number} chosen */
-const select = (name, options, chosen) =>
-  h('select', { name }, ...options.map(([value, text]) => h('option', { value, selected: value === chosen }, text)));
 
 /** @param {HTMLInputElement} start @param {Partial<Repeat>} [draft] */
 export function repeatFields(start, { everyWeeks = 0, lastDay, daysAhead = 6 } = {}) {
@@ -87,7 +83,7 @@ export async function createSeries(post) {
   }
   const { repeat, event, ...sheet } = post.poll.sheet;
   const poll = { ...post.poll, sheet: { ...sheet, event: { ...event, timeZone: event.timeZone ?? ownZone() } } };
-  const requestId = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  const requestId = newRequestId();
   const body = { post: { ...requestOf({ ...post, poll }), author: me(), requestId }, group: post.group, ...repeat };
   const lines = [
     h('b', {}, countText(inputTime(event.startTime), repeat)),
