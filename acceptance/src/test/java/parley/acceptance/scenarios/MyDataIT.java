@@ -15,7 +15,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.RealHosts;
 
@@ -150,6 +149,6 @@ class MyDataIT {
   }
 
   private static void activate(Reader ann, String action) {
-    ann.type("[data-action=" + action + "]:enabled", Keys.ENTER.toString());
+    ann.type("[data-action=" + action + "]:enabled", Reader.SINGLE_ENTER);
   }
 }

@@ -31,6 +31,9 @@ import parley.client.ServerAddress;
  * who acts before going anywhere starts at Home.
  */
 final class Reader implements AutoCloseable {
+  /** After another key, the page never takes Enter for the second half of a double press. */
+  static final String SINGLE_ENTER = Keys.chord(Keys.SHIFT) + Keys.ENTER;
+
   private static final Duration DOUBLE_TAP = Duration.ofMillis(500);
 
   private long lastTapNanos = System.nanoTime() - DOUBLE_TAP.toNanos();
@@ -423,9 +426,9 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
   void choose(String selector) {
     await(selector);
     if (isInClosedMenu(selector)) {
-      fill(menuOf(selector), Keys.ENTER.toString());
+      fill(menuOf(selector), SINGLE_ENTER);
     }
-    fill(selector, Keys.ENTER.toString());
+    fill(selector, SINGLE_ENTER);
   }
 
   /** Waits for a field, goes there with Tab, and presses these keys. */
