@@ -33,12 +33,12 @@ class LinkPreviewsIT extends SingleHost {
       """
           .formatted(TITLE);
 
-  /** Delays the page's reads of single posts until {@code releasePosts()}. */
+  /** Delays the page's reads of changed posts until {@code releasePosts()}. */
   private static final String HOLD_POSTS =
       """
       const [send, released] = [fetch, new Promise(resolve => (window.releasePosts = resolve))];
       window.fetch = (url, options) =>
-        String(url).includes('/v1/posts/') ? released.then(() => send(url, options)) : send(url, options);
+        String(url).includes('/v1/posts:batchGet') ? released.then(() => send(url, options)) : send(url, options);
       """;
 
   private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -92,7 +92,9 @@ class LinkPreviewsIT extends SingleHost {
 
   private static Phone awaitRead(Phone phone, String post) {
     return phone.until(
-        "phone.isIdle() && phone.requests().includes(arguments[0])", "200 /v1/posts/" + post);
+        "phone.isIdle() && performance.getEntriesByType('resource').some(({ name }) =>"
+            + " new URL(name).searchParams.getAll('indexes').includes(arguments[0]))",
+        post);
   }
 
   @Test
