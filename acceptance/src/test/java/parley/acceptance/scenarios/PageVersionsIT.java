@@ -122,7 +122,7 @@ class PageVersionsIT {
         member.goTo("/");
         writeInline(member, "before");
         member.awaitRead(List.of("before"));
-        member.awaitModules();
+        member.runAsync("await (await import('/shell/modules.js')).loadAll();");
         visitor.await("main h1");
 
         host.stop(1).orThrow();
@@ -149,8 +149,11 @@ class PageVersionsIT {
     reader.run("document.querySelector('main textarea').form.requestSubmit()");
   }
 
+  /** Follows a link, which works in the page of every release. */
   private static void open(Reader reader, String path) {
-    reader.runAsync("(await import('/base/events.js')).tell('open', arguments[0]);", path);
+    reader.run(
+        "document.body.appendChild(Object.assign(document.createElement('a'), { href: arguments[0] })).click()",
+        path);
   }
 
   private static void awaitSaved(Reader reader) {
