@@ -152,7 +152,8 @@ class PageVersionsIT {
   /** Follows a link, which works in the page of every release. */
   private static void open(Reader reader, String path) {
     reader.run(
-        "document.body.appendChild(Object.assign(document.createElement('a'), { href: arguments[0] })).click()",
+        "document.body.appendChild(Object.assign(document.createElement('a'), { href: arguments[0]"
+            + " })).click()",
         path);
   }
 
