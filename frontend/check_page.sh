@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Lints and type-checks the page's JavaScript in feature folders, and runs the page's unit tests.
 # --lint, --test and --exhaustive select the part of that make target, and --test NAME.js the tests of one file.
+# Files named *.slow.test.js belong to --exhaustive.
 # --run SCRIPT runs a script that loads the page's modules, for a test in Java.
 # With --write, Biome first formats these files and applies its safe fixes.
 set -euo pipefail
@@ -38,8 +39,7 @@ fi
 if [[ $only != --lint ]]; then
   suite=test
   selection=()
-  # The check of browser compatibility parses all sources with their types.
-  slow='*/baseline/*'
+  slow='*.slow.test.js'
   if [[ $only == --test && -n ${1:-} ]]; then
     name=${1%.js}
     selection=(-path "*/${name%.test}.test.js")

@@ -4,12 +4,13 @@ import { endDrafts } from '../../drafts/draft.js';
 import { allUnsent, discard, isPending } from '../../drafts/outbox.js';
 import { problemOf } from '../../drafts/pending.js';
 import { isPrivate, storedDrafts } from '../../drafts/records.js';
-import { t } from '../../i18n/translate.js';
+import { rich, t } from '../../i18n/translate.js';
 import { displayName } from '../../store/people.js';
 import { postAt, showsPost } from '../../store/posts.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { copyText, h, say, setRows, timeOf } from '../../widgets/dom.js';
+import { nameLabel } from '../../widgets/person.js';
 import { continueDraft, rewrite } from '../compose/composer.js';
 import { stateWords } from '../compose/unsent.js';
 import { recipientWords } from '../message/message.js';
@@ -40,7 +41,7 @@ function heading({ people, talk, replyTo, replyToAuthor, isOrphan }) {
   } else if (!replyTo) {
     return t('New post');
   }
-  const words = replyToAuthor ? t('Reply to {name}', { name: displayName(replyToAuthor) }) : t('verb|Reply');
+  const words = replyToAuthor ? rich('Reply to {name}', { name: nameLabel(replyToAuthor) }) : t('verb|Reply');
   return isOrphan ? words : h('a', { href: `/posts/${replyTo}` }, words);
 }
 
