@@ -173,6 +173,27 @@ for (const next of ['ann', 'bob']) {
   });
 }
 
+test('an edit outlasts an expired session, as a text to copy', async () => {
+  const page = await open();
+  const { h, edit } = await page.tab.load('widgets/dom.js', 'features/compose/editor.js');
+  const article = h('article', {}, h('div', { class: 'content' }));
+  await page.show(article);
+  edit(article, { author: 'ann', index: '3', text: 'Hi', group: 'choir' });
+  await page.write('Secret');
+  page.expireSession();
+  page.setSession('ann', 'fresh');
+  await page.show(page.draftsView());
+  assert.match(page.rows().join(), /^Edit your post.*Secret.*CopyDiscard$/);
+});
+
+test('a sign-out that reaches no host still ends the session in this browser', async () => {
+  const page = await open();
+  (await page.tab.load('features/entrance/sign-out.js')).signOut();
+  await page.browser.advance(9_000);
+  assert.equal(page.me(), undefined);
+  assert.doesNotMatch(JSON.stringify(page.browser.stored), /secret/);
+});
+
 test('a sign-out asks before it deletes a private draft', async () => {
   const page = await open();
   await page.writeTo('bob');

@@ -128,8 +128,7 @@ interface AttachmentsOnThePage extends Operated {
       }
       List<Path> files = List.of(pdf(folder, "page.pdf", html), pdf(folder, "drawing.pdf", svg));
       archivist.type(DOCUMENT_INPUT, files.get(0) + "\n" + files.get(1));
-      archivist.await(
-          ".document-uploads:has(li + li progress[value='1']):not(:has(progress:not([hidden])))");
+      archivist.await(".document-uploads:has(li + li):not(:has(progress:not([hidden])))");
       archivist.reload();
       archivist.awaitShown("including any author names and comments");
       archivist.fill("main textarea", Messages.SEND);

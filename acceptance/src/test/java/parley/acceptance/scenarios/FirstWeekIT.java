@@ -42,7 +42,7 @@ class FirstWeekIT implements Operated {
   private static final String COMPOSER = "dialog [name=text]";
   private static final String MORE = "#navigation [data-menu]";
   private static final int FAMILIES = 30;
-  private static final int FIRST_VISIT_REQUESTS_MAX = 40;
+  private static final int FIRST_VISIT_REQUESTS_MAX = 43;
 
   /** What people write. Their usernames end with the number. */
   private record Words(

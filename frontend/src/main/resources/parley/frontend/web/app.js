@@ -1,12 +1,9 @@
 /** Starts the page. */
 import { show } from './shell/router.js';
-import { listen } from './store/inbox.js';
 import { cluster, forgetReads } from './transport/call.js';
-import { loadAll, onDemand } from './transport/modules.js';
+import { loadAll } from './transport/modules.js';
 import './shell/keys.js';
 import './shell/session.js';
-
-const importUpcomingLink = onDemand(() => import('./features/upcoming/link.js'));
 
 const LEARNING_MS = 5 * 60_000;
 
@@ -15,15 +12,9 @@ for (const type of ['pointerdown', 'keydown', 'input']) {
   addEventListener(type, loadAll, { once: true, capture: true });
 }
 
-// With a mouse, the navigation is complete before the first click. A view reports a module that is missing.
-addEventListener('mousemove', () => importUpcomingLink().catch(() => {}), { once: true });
-
 // `transport/fallback.js` has opened an outdated page.
 navigator.serviceWorker?.addEventListener('message', ({ data }) => data.type === 'reload' && location.reload());
 
-if (location.pathname !== '/') {
-  listen(); // the home timeline starts this itself
-}
 show(new URL(location.href), { place: history.state?.place }).finally(() => setTimeout(forgetReads));
 const learn = () => cluster().catch(() => {}); // the page keeps the addresses that it knows
 learn();

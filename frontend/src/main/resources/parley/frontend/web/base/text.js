@@ -84,3 +84,12 @@ const short = new Intl.NumberFormat(locale, { notation: 'compact' });
 
 /** Returns a short number: "950", "1.2K", and nothing for 0. */
 export const shortly = number => (Number(number) ? short.format(number) : '');
+
+/** Replaces `URL.canParse`, which Safari 16 lacks. @param {string} text */
+export function isUrl(text) {
+  try {
+    return Boolean(new URL(text));
+  } catch {
+    return false;
+  }
+}

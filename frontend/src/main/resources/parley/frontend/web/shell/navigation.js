@@ -4,8 +4,6 @@ import { changed, follow, observe } from '../base/follow.js';
 import { recall, remember } from '../base/storage.js';
 import { t } from '../i18n/translate.js';
 import { access, administers, community, isClosed, maySignUp, publicTitle, toDecide } from '../store/community.js';
-import { myGroups } from '../store/groups.js';
-import { inbox } from '../store/inbox.js';
 import { connection } from '../transport/hosts.js';
 import { me } from '../transport/session.js';
 import { badge, drawCount, h, icon, showing } from '../widgets/dom.js';
@@ -36,7 +34,7 @@ export function showNumber(attribute, select, kind) {
 /** Returns the name from the last visit until a host answers. @returns {string} */
 const communityName = () => (community.readers ? community.name : recall('communityName')) || 'Parley';
 
-function markCurrentLink() {
+export function markCurrentLink() {
   const here = location.pathname.replace(/^(\/messages)\/.*/, '$1');
   const links = [...document.querySelectorAll('#navigation a, .bar a.small-only')];
   // Bookmarks have the path of the reader's profile, and differ only in the query.
@@ -89,7 +87,7 @@ follow(
 );
 follow(
   navigation,
-  () => [location.href, me(), myGroups()],
+  () => [location.href, me()],
   () => queueMicrotask(markCurrentLink),
 ); // after the groups' links
 follow(
@@ -123,9 +121,6 @@ showing(part('#navigation [href="/public"]'), isClosed, closed => [
   icon(closed ? 'everyone' : 'public'),
   h('span', {}, publicTitle()),
 ]);
-showNumber('data-unread', () => inbox.unread);
-showNumber('data-unread-talks', () => inbox.unreadTalks);
-showNumber('data-unread-groups', () => myGroups().reduce((sum, group) => sum + (group.unreadCount ?? 0), 0));
 showNumber('data-to-decide', toDecide, 'open');
 
 // A switch to another host needs nobody's attention.

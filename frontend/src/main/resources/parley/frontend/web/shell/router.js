@@ -4,8 +4,6 @@ import { hear, tell } from '../base/events.js';
 import { catchUp, observe } from '../base/follow.js';
 import { t } from '../i18n/translate.js';
 import { access, community, communityKnown } from '../store/community.js';
-import { groupsKnown } from '../store/groups.js';
-import { listen } from '../store/inbox.js';
 import { isCut } from '../transport/hosts.js';
 import { LoadError, loadAll, onDemand, restart } from '../transport/modules.js';
 import { isNewcomer, me, setNewcomer } from '../transport/session.js';
@@ -95,7 +93,7 @@ async function loadReading() {
  * @param {URL} url
  */
 function settingsKnown(url) {
-  const known = Promise.all([communityKnown(), groupsKnown()]);
+  const known = Promise.all([communityKnown(), reading?.groupsKnown()]);
   return (me() && !isNewcomer()) || url.pathname === '/cluster' ? Promise.race([known, soon()]) : known;
 }
 
@@ -170,12 +168,14 @@ export async function show(url, { back = false, place, top = 0 } = {}) {
   if (!view) {
     main.setAttribute('aria-busy', 'true');
     try {
-      await Promise.all([settingsKnown(url), me() && loadReading()]);
+      communityKnown();
+      await (me() && loadReading());
+      await settingsKnown(url);
       if (turn !== going) {
         return;
       }
       if (reading && address === '/' && isNewcomer() && access() === 'reader') {
-        listen(); // in place of the home timeline
+        reading.listen(); // in place of the home timeline
         return go(reading.landingAddress(), { replace: true });
       }
       madeFor = access();

@@ -5,7 +5,7 @@
 import { onDocument } from '../base/events.js';
 import { changed } from '../base/follow.js';
 import { recall, remember } from '../base/storage.js';
-import { isUrl } from '../base/url.js';
+import { isUrl } from '../base/text.js';
 import { isExposed } from './session.js';
 
 /** A host that has not answered after this time counts as gone. */

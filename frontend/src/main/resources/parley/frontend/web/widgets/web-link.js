@@ -1,5 +1,5 @@
 /** Shows a web address as a link that cannot hide its host. */
-import { isUrl } from '../base/url.js';
+import { isUrl } from '../base/text.js';
 import { h } from './dom.js';
 
 const PARTS = /^(https?:\/\/(?:[^/\\?#]*@)?|)([^/\\?#]*)(.*)$/is;

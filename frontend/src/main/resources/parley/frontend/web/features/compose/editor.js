@@ -2,15 +2,18 @@
  * The form in which authors correct a post, in place of its text. The outbox keeps no edits, because an old one could
  * undo a newer one hours later.
  */
+import { hear } from '../../base/events.js';
 import { changed } from '../../base/follow.js';
 import { textOf } from '../../base/text.js';
 import { Attachments } from '../../drafts/attachments.js';
+import { storeDraft } from '../../drafts/records.js';
 import { list, rich, t } from '../../i18n/translate.js';
 import { administers } from '../../store/community.js';
 import { groupNamed, isManager } from '../../store/groups.js';
 import { introduce, metNames } from '../../store/people.js';
 import { forgetPost, learnText } from '../../store/posts.js';
 import { call, path } from '../../transport/call.js';
+import { me } from '../../transport/session.js';
 import { problemText } from '../../widgets/action.js';
 import { confirmDiscarding } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
@@ -72,8 +75,8 @@ export function edit(article, post) {
   return form;
 }
 
-function editor(post, close) {
-  const { author, index } = post;
+function editor(post, onclose) {
+  const { author, index, group, followersOf } = post;
   const before = JSON.stringify(requestOf({ ...post, text: textOf(post) }));
   const attachments = new Attachments().show({ pictures: post.pictures, sensitive: post.sensitive });
   attachments.takesDocuments = false;
@@ -90,6 +93,21 @@ function editor(post, close) {
   const problem = h('p', { class: 'problem', role: 'alert' });
   let isDeleted = false;
   let replaces = post.editTime ?? post.createTime;
+  const endListening = hear({ session: () => me() !== author && keepText() });
+
+  function close() {
+    endListening();
+    onclose();
+  }
+
+  /** The form ends with its author's session, without a question. Drafts then offers the text to be copied. */
+  function keepText() {
+    const id = `edit-${index}`;
+    if (isChanged()) {
+      storeDraft(author, { text: form.written().text, group, followersOf, id, place: id, editOf: index, time: Date.now(), revision: Date.now() });
+    }
+    endListening();
+  }
 
   /**
    * Reads the post after a refusal, so that the next attempt replaces its present version.

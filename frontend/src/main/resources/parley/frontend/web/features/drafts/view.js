@@ -35,8 +35,10 @@ const items = () =>
   });
 
 /** @param {Item} item */
-function heading({ people, talk, replyTo, replyToAuthor, isOrphan }) {
-  if (people) {
+function heading({ people, talk, replyTo, replyToAuthor, isOrphan, editOf }) {
+  if (editOf) {
+    return h('a', { href: `/posts/${editOf}` }, t('Edit your post'));
+  } else if (people) {
     return people.length ? recipientWords(people) : talk ? t('Conversation') : t('New message');
   } else if (!replyTo) {
     return t('New post');
@@ -91,7 +93,7 @@ function row(item) {
     h(
       'div',
       { class: 'buttons' },
-      !isOrphan && actionButton('continue-draft', t('Continue'), () => proceed(item)),
+      !(isOrphan || item.editOf) && actionButton('continue-draft', t('Continue'), () => proceed(item)),
       text &&
         actionButton('copy-draft', t('Copy'), () =>
           say(copyText(text) ? t('Copied.') : t('This browser can’t copy the text.')),

@@ -6,7 +6,9 @@ import { t } from '../../i18n/translate.js';
 import { call, path, query } from '../../transport/call.js';
 import { me, renewing, setSession, token } from '../../transport/session.js';
 import { ask } from '../../widgets/dialog.js';
-import { h } from '../../widgets/dom.js';
+import { h, say } from '../../widgets/dom.js';
+
+const PATIENCE_MS = 5_000;
 
 /** Signs the reader out, here or on all devices. @param {boolean} [everywhere] */
 export function signOut(everywhere) {
@@ -29,10 +31,15 @@ export function signOut(everywhere) {
 /** @param {boolean} [everywhere] */
 async function endSession(everywhere) {
   if (token()) {
-    await call('DELETE', path`/v1/users/${me()}/tokens` + query({ everywhere }), { proving: true }).catch(error => {
-      // 401 means that the token has ended already.
-      if (error.status !== 401) {
-        throw error;
+    await call('DELETE', path`/v1/users/${me()}/tokens` + query({ everywhere }), {
+      proving: true,
+      patience: PATIENCE_MS,
+    }).catch(error => {
+      if (!(error.status || everywhere)) {
+        // Whoever leaves a shared computer must not stay signed in. The browser forgets the token.
+        say(t('Can’t reach Parley. You’re signed out here, but Settings will still list this device.'));
+      } else if (error.status !== 401) {
+        throw error; // 401 means that the token has ended already
       }
     });
   }

@@ -1,6 +1,6 @@
 /** Shows the preview of a post's first link. The hosts serve its picture, so the reader contacts no site. */
 
-import { isUrl } from '../../base/url.js';
+import { isUrl } from '../../base/text.js';
 import { h } from '../../widgets/dom.js';
 import { image } from '../../widgets/pictures.js';
 

@@ -1,7 +1,8 @@
 /** Quotes a post from a pasted address, shows the quote of a draft, detaches a quote, and lists a post's quotes. */
 import { rich, t } from '../../i18n/translate.js';
 import { changePost, loadPosts, postAt } from '../../store/posts.js';
-import { call, cluster, path } from '../../transport/call.js';
+import { call, path } from '../../transport/call.js';
+import { isOwnHost } from '../../transport/hosts.js';
 import { me } from '../../transport/session.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, icon, say } from '../../widgets/dom.js';
@@ -13,7 +14,7 @@ import { quoteBox } from './embed.js';
 /** @typedef {import('../../store/posts.js').Post} Post */
 /** @typedef {HTMLFormElement & {quote: (index?: string) => void}} Composer */
 
-const POST_ADDRESS = /^(https?:\/\/[^/]+)\/(?:@[^/]+|posts)\/([1-9]\d*)$/;
+const POST_ADDRESS = /^https?:\/\/([^/]+)\/(?:@[^/]+|posts)\/([1-9]\d*)$/;
 
 /** The post whose quote the writer has last removed from a form. Its address then stays a link. @type {WeakMap<Composer, string>} */
 const declined = new WeakMap();
@@ -45,17 +46,10 @@ export function draftQuote(form, quoteOf) {
   return [box, h('button', { ...button, onclick }, icon('close'))];
 }
 
-/** @param {string} origin */
-async function isOwnOrigin(origin) {
-  /** @param {{webAddress?: string}} host */
-  const hasOrigin = host => host.webAddress === origin;
-  return origin === location.origin || ((await cluster()).hosts ?? []).some(hasOrigin);
-}
-
 /** Returns the quotable post at an address; undefined for any other address. @param {string} address */
 async function quotableAt(address) {
-  const [, origin, index] = address.match(POST_ADDRESS) ?? [];
-  if (!index || !(await isOwnOrigin(origin))) {
+  const [, host, index] = address.match(POST_ADDRESS) ?? [];
+  if (!index || !isOwnHost(host)) {
     return undefined;
   }
   await loadPosts([index]);
