@@ -6,7 +6,7 @@ import { t } from '../i18n/translate.js';
 import { access, administers, community, isClosed, maySignUp, publicTitle, toDecide } from '../store/community.js';
 import { connection } from '../transport/hosts.js';
 import { me } from '../transport/session.js';
-import { badge, drawCount, h, icon, showing } from '../widgets/dom.js';
+import { badge, drawCount, h, icon, showing, shownIf } from '../widgets/dom.js';
 import '../widgets/menu.js';
 
 /** The title of the view, once there is one, and the number of posts that wait to be shown on Home. */
@@ -33,6 +33,10 @@ export function showNumber(attribute, select, kind) {
 
 /** Returns the name from the last visit until a host answers. @returns {string} */
 const communityName = () => (community.readers ? community.name : recall('communityName')) || 'Parley';
+
+const pageTitle = () =>
+  `${around.waiting ? `(${around.waiting}) ` : ''}${around.title ?? 'Parley'} · ${communityName()}`;
+const whereabouts = () => [location.href, me()];
 
 export function markCurrentLink() {
   const here = location.pathname.replace(/^(\/messages)\/.*/, '$1');
@@ -78,18 +82,8 @@ follow(navigation, bodyClasses, classes => {
   }
 });
 follow(navigation, me, drawSession);
-follow(
-  navigation,
-  () => `${around.waiting ? `(${around.waiting}) ` : ''}${around.title ?? 'Parley'} · ${communityName()}`,
-  title => {
-    document.title = title;
-  },
-);
-follow(
-  navigation,
-  () => [location.href, me()],
-  () => queueMicrotask(markCurrentLink),
-); // after the groups' links
+follow(navigation, pageTitle, title => Object.assign(document, { title }));
+follow(navigation, whereabouts, () => queueMicrotask(markCurrentLink)); // after the groups' links
 follow(
   navigation,
   () => recall('theme'),
@@ -100,11 +94,7 @@ follow(
 );
 // `features/upcoming/link.js` finds that out.
 for (const link of document.querySelectorAll('[href="/upcoming"]')) {
-  follow(
-    link,
-    () => !recall('hasUpcoming'),
-    isEmpty => link.toggleAttribute('hidden', isEmpty),
-  );
+  shownIf(link, () => recall('hasUpcoming'));
 }
 
 for (const element of document.querySelectorAll('.brand img, link[rel$=icon]')) {

@@ -2,7 +2,6 @@
 import '../drafts/outbox.js'; // sends what an earlier visit left unsent
 import '../features/announcement/register.js';
 import '../features/compose/register.js';
-import '../features/compose/tray.js'; // shows what waits for its files
 import '../features/moderation/register.js';
 import '../features/pin/register.js';
 import '../features/policy/register.js';
@@ -30,7 +29,9 @@ export { groupsKnown } from '../store/groups.js';
 export { listen } from '../store/inbox.js';
 export { landingAddress, welcome } from './welcome.js';
 
-onDemand(() => import('../features/upcoming/link.js')); // it loads after the first view
+// These load after the first view.
+onDemand(() => import('../features/compose/tray.js'));
+onDemand(() => import('../features/upcoming/link.js'));
 showNumber('data-unread', () => inbox.unread);
 showNumber('data-unread-talks', () => inbox.unreadTalks);
 showNumber('data-unread-groups', () => myGroups().reduce((sum, group) => sum + (group.unreadCount ?? 0), 0));

@@ -45,6 +45,9 @@ export function h(tag, attributes = {}, ...children) {
 export const showing = (element, select, render) =>
   follow(element, select, value => element.replaceChildren(...[render(value)].flat(2).filter(isPresent)));
 
+/** Hides an element while a condition does not hold. @param {Element} element @param {() => unknown} test */
+export const shownIf = (element, test) => follow(element, test, isShown => element.toggleAttribute('hidden', !isShown));
+
 /** Returns an icon from index.html. Screen readers skip it, so the element around it needs a label. @param {string} name */
 export function icon(name) {
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');

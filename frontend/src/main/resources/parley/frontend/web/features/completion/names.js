@@ -152,5 +152,5 @@ export function nameCompletion(text, { plain = false, pick, without = () => [] }
       KEYS[event.key]();
     }
   });
-  return Object.assign(list, { close, place: () => placeAt(list, text, begun.start) });
+  return Object.assign(list, { close, update, place: () => placeAt(list, text, begun.start) });
 }

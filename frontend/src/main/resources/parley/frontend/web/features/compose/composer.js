@@ -1,4 +1,5 @@
 /** The form for a post. The draft of a new post or reply survives a reload. */
+import { reportFault } from '../../base/async.js';
 import { tell } from '../../base/events.js';
 import { changed } from '../../base/follow.js';
 import { bytes, isBlank } from '../../base/text.js';
@@ -17,11 +18,11 @@ import { act, problemText } from '../../widgets/action.js';
 import { dismiss, openDialog, sure } from '../../widgets/dialog.js';
 import { h, icon, say } from '../../widgets/dom.js';
 import { guard } from '../../widgets/unsaved.js';
-import { nameCompletion } from '../completion/names.js';
 import { PolicyChoice } from '../policy/choice.js';
 import { PollEditor, sheetSupport } from '../poll/editor.js';
 import { Audience } from './audience.js';
 
+const importCompletion = onDemand(() => import('../completion/names.js'));
 const importEmojiPicker = onDemand(() => import('../emoji/picker.js'));
 const importQuote = onDemand(() => import('../quote/actions.js'));
 const importSchedule = onDemand(() => import('../scheduled/dialog.js'));
@@ -81,7 +82,9 @@ export function postForm(options) {
     'aria-label': t('Content warning'),
     placeholder: t('What is it about? People see this first.'),
   });
-  const suggestions = nameCompletion(text);
+  let suggestions;
+  const complete = module => form.appendChild((suggestions = module.nameCompletion(text))).update();
+  text.addEventListener('input', () => importCompletion().then(complete, reportFault), { once: true });
   let isWaiting = false; // the reader has finished, and the files are not ready
   let fileCount = 0; // at that moment
   let isSending = false;
@@ -113,7 +116,7 @@ export function postForm(options) {
 
   /** Shows a text. Shows the field for a content warning unless the warning is undefined. */
   function fill(post) {
-    suggestions.close();
+    suggestions?.close();
     text.value = post.text;
     warning.value = post.warning ?? '';
     warning.hidden = post.warning === undefined;
@@ -233,7 +236,6 @@ export function postForm(options) {
     notes,
     h('div', { class: 'buttons' }, poll?.sheetButton, attach, attachDocument, poll?.button, emoji, warn, schedule && clock, left, buttons, button),
     footer,
-    suggestions,
   );
   form.attach = files => isWaiting || isSending || attachments.add(files);
   return Object.assign(form, { fill, written, isSending: () => isSending });

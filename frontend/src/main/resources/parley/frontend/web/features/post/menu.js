@@ -3,13 +3,15 @@ import { tell } from '../../base/events.js';
 import { t } from '../../i18n/translate.js';
 import { completePerson, knownOf } from '../../store/people.js';
 import { deletePost, postOf } from '../../store/posts.js';
+import { onDemand } from '../../transport/modules.js';
 import { me } from '../../transport/session.js';
 import { ask } from '../../widgets/dialog.js';
 import { copyText, h, say, showing } from '../../widgets/dom.js';
 import { menuItem, menuWith } from '../../widgets/menu.js';
-import { blockPerson, mutePerson } from '../../widgets/relations.js';
 import { postAddress } from './labels.js';
 import { parts } from './parts.js';
+
+const importRelations = onDemand(() => import('../../widgets/relations.js'));
 
 /** @typedef {import('../../store/posts.js').Post} Post */
 /** @typedef {import('../../store/posts.js').Entry} Entry */
@@ -60,15 +62,11 @@ function memberItems({ author }) {
   const user = `\u2066@${author}\u2069`; // left to right in any language
   const isMuted = knownOf(author).mutedByViewer;
   const label = isMuted ? t('Unmute {user}', { user }) : t('Mute {user}', { user });
+  const mute = async () => (await importRelations()).mutePerson(author, !isMuted);
+  const block = async () => (await importRelations()).blockPerson(author);
   return [
-    { rank: 7, action: 'mute-author', icon: 'mute', label, run: () => mutePerson(author, !isMuted) },
-    {
-      rank: 7,
-      action: 'block-author',
-      icon: 'block',
-      label: t('Block {user}', { user }),
-      run: () => blockPerson(author),
-    },
+    { rank: 7, action: 'mute-author', icon: 'mute', label, run: mute },
+    { rank: 7, action: 'block-author', icon: 'block', label: t('Block {user}', { user }), run: block },
   ];
 }
 

@@ -17,7 +17,7 @@ import { call, path, unlessGone } from '../../transport/call.js';
 import { registerWorker } from '../../transport/saved-page.js';
 import { me, token } from '../../transport/session.js';
 import { act, problemText } from '../../widgets/action.js';
-import { h, showing } from '../../widgets/dom.js';
+import { h, showing, shownIf } from '../../widgets/dom.js';
 import { choice } from '../../widgets/form.js';
 import { kindChoices, wantedAlerts } from './kinds.js';
 
@@ -237,7 +237,7 @@ export function pushSettings({ withKinds = false } = {}) {
     () => ({ checked: turning ?? isWanted(), disabled: Boolean(obstacle()) && !isWanted() }),
     look => Object.assign(input, look),
   );
-  follow(kinds, isWanted, isOn => kinds.toggleAttribute('hidden', !isOn));
+  shownIf(kinds, isWanted);
   if (isPossible) {
     keepAligned(); // after a failure, the reader sees why
   }

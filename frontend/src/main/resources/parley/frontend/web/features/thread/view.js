@@ -10,7 +10,7 @@ import { keepFresh } from '../../store/scheduler.js';
 import { call, path, query } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
-import { h, showing } from '../../widgets/dom.js';
+import { h, showing, shownIf } from '../../widgets/dom.js';
 import { unsentList } from '../compose/unsent.js';
 import { loadRule } from '../policy/rules.js';
 import { missingPost } from '../post/content.js';
@@ -176,11 +176,7 @@ export async function threadView({ index }) {
     fresh.dataset.newPosts = count;
     fresh.hidden = !count;
   });
-  follow(
-    more,
-    () => !replies.hasMore && !next,
-    isComplete => more.toggleAttribute('hidden', isComplete),
-  );
+  shownIf(more, () => replies.hasMore || next);
   const job = keepFresh(element, reload, {
     pauseMs: () => POLL_MS * Math.ceil(replies.indexes.length / REPLIES_PER_POLL || 1),
   });
