@@ -45,7 +45,7 @@ test('the check finds newer features in styles', () => {
 });
 
 test('the notice for older browsers has no syntax after ES2015', () => {
-  const source = readFileSync(`${PAGE}startup/support.js`, 'utf8');
+  const source = readFileSync(`${PAGE}shell/support.js`, 'utf8');
   const compiled = target => ts.transpile(source, { target });
   assert.equal(compiled(ts.ScriptTarget.ES2015), compiled(ts.ScriptTarget.ESNext));
 });

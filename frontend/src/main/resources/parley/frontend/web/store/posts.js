@@ -17,7 +17,7 @@ import { Table } from './table.js';
 /** @typedef {Record<string, any> & {index: string, author: string}} Post a Post of parley.proto. Its `quote` has only a state */
 
 /**
- * What a list holds in place of a post: its index, and the facts by which lists arrange posts. None of these can change.
+ * Stands for a post in a list. It has the index, and the facts by which lists arrange posts. None of these can change.
  *
  * @typedef {object} Entry
  * @property {string} index

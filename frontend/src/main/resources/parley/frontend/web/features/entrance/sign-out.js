@@ -36,7 +36,7 @@ async function endSession(everywhere) {
       patience: PATIENCE_MS,
     }).catch(error => {
       if (!(error.status || everywhere)) {
-        // Whoever leaves a shared computer must not stay signed in. The browser forgets the token.
+        // A member who leaves a shared computer must not stay signed in. The browser forgets the token.
         say(t('Can’t reach Parley. You’re signed out here, but Settings will still list this device.'));
       } else if (error.status !== 401) {
         throw error; // 401 means that the token has ended already

@@ -44,7 +44,7 @@ function copyLink(post) {
 /** @param {Post} post */
 const share = post =>
   navigator
-    .share({ url: location.origin + postAddress(post) })
+    .share?.({ url: location.origin + postAddress(post) })
     .catch(error => error.name === 'AbortError' || copyLink(post));
 
 /** @type {(MenuItem | false)[]} */
