@@ -20,7 +20,7 @@ await settle();
 const stream = plain.take();
 
 const home = await OpenHome.open();
-const { MessageLog } = await home.tab.load('features/message/log.js');
+const { MessageLog, forgetPost } = await home.tab.load('features/message/log.js', 'store/posts.js');
 (await home.tab.load('base/events.js')).hear({ message: ({ detail }) => new MessageLog().add([detail]) });
 
 for (const line of readFileSync(process.argv[2], 'ascii').trim().split('\n')) {
@@ -39,5 +39,7 @@ for (const line of readFileSync(process.argv[2], 'ascii').trim().split('\n')) {
     connections: home.streams.length,
   };
   console.log(JSON.stringify(result));
-  home.view.feed.remove('bob', 0);
+  for (const article of home.view.feed.element.querySelectorAll('[data-author=bob]')) {
+    forgetPost(article.dataset.post); // keeps the list short
+  }
 }

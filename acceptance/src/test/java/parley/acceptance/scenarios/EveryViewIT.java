@@ -528,8 +528,8 @@ class EveryViewIT extends SingleHost {
     return subject;
   }
 
-  /** Returns the address. The steps that precede it have run by then. */
-  private static String then(String address, Object step) {
+  /** Returns the address. The second argument only has to run before the view opens. */
+  private static String then(String address, Object unusedResult) {
     return address;
   }
 

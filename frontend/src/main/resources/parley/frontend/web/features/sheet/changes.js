@@ -32,7 +32,7 @@ export function describe({ kind, oldText, oldPlaces, oldEndTime, oldEvent = {} }
 
 /** The last change of an edit names its organizer. @param {Change} change @param {{text: string}[]} options @param {Change} [next] */
 function changeRow(change, options, next) {
-  const [what, old] = describe(change, options[change.option ?? 0].text);
+  const [what, old] = describe(change, options[change.option ?? 0]?.text);
   const words = old ? t('{change} (before: {old})', { change: what, old }) : what;
   const time = h('time', { datetime: change.time }, moment(change.time));
   const isLast = next?.time !== change.time || next?.by !== change.by;
