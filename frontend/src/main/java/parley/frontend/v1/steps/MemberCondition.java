@@ -10,7 +10,7 @@ import parley.proto.store.Profile;
 import parley.proto.v1.User;
 
 /**
- * What an administrator has seen of a user before a decision. A write under this condition also
+ * The state of a user that an administrator saw when deciding. A write under this condition also
  * records the user's state for the audit log. Immutable.
  *
  * @param state {@code STATE_UNSPECIFIED} for any
