@@ -165,9 +165,10 @@ public record HostSteps(FrontendLoop loop, FrontendServices services, boolean ha
                 then));
   }
 
-  /** Returns whether a command is within {@code batch.bytes.max}. */
-  public boolean fits(GroupRef group, Command command) {
-    return onLoop(() -> services.writer().producer().excessBytes(Deed.NONE, group, command) == 0);
+  /** Returns whether commands are together within {@code batch.bytes.max}. */
+  public boolean fits(GroupRef group, Command... commands) {
+    return onLoop(
+        () -> services.writer().producer().excessBytes(Deed.NONE, group, List.of(commands)) == 0);
   }
 
   /** Unless the write names its sender, the audit log attributes it to single sign-on. */

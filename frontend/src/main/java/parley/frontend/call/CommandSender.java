@@ -8,6 +8,7 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.GroupRef;
 import parley.log.Precondition;
+import parley.log.SeriesRecords;
 
 /**
  * Tells the log who sends the commands of a lane. Only this class makes deeds. Owned by the loop.
@@ -51,8 +52,9 @@ record CommandSender(
 
   @Override
   public Entry entry(long producerId, long sequence, Command command) {
-    // A picture belongs to its user, even if it is kept from a group's post.
-    GroupRef group = command instanceof Command.AddPicture ? GroupRef.NONE : write.to().group();
+    // A picture and a series belong to their user, even if they change along with a group's post.
+    boolean isOwn = command instanceof Command.AddPicture || SeriesRecords.isWrite(command);
+    GroupRef group = isOwn ? GroupRef.NONE : write.to().group();
     return new Entry(
         producerId,
         sequence,

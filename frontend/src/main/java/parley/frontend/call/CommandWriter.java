@@ -1,6 +1,8 @@
 package parley.frontend.call;
 
+import com.google.common.collect.Lists;
 import io.grpc.Status;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -53,7 +55,11 @@ public record CommandWriter(
           listener.accept(new CommandResult(caller, write.to(), command, verdict, index));
         };
     CommandLane lane = producer.commands(references.of(origin(write)), sender(write), results);
-    write.commands().forEach(lane.ownedBy(owner)::add);
+    if (write.expected().hasTogether()) {
+      lane.ownedBy(owner).addTransaction(write.commands());
+    } else {
+      write.commands().forEach(lane.ownedBy(owner)::add);
+    }
     return lane;
   }
 
@@ -72,15 +78,18 @@ public record CommandWriter(
    * Write#sizedBy sized} write exceeds {@code batch.bytes.max}.
    */
   public void check(Write write) {
-    if (!write.commands().stream().allMatch(this::isKnown)) {
+    boolean isTransaction = write.expected().hasTogether();
+    if (!write.commands().stream().allMatch(this::isKnown)
+        || isTransaction && !hasFormat(EntryCodec.TRANSACTION_FORMAT)) {
       throw ApiError.of(UPGRADE_PENDING);
     }
     if (write.sizeField().isEmpty()) {
       return;
     }
     CommandSender sender = sender(write.underRule(Integer.MAX_VALUE));
-    for (Command command : write.commands()) {
-      int excess = producer.excessBytes(sender.deed(command), write.to().group(), command);
+    for (List<? extends Command> some :
+        Lists.partition(write.commands(), isTransaction ? write.commands().size() : 1)) {
+      int excess = producer.excessBytes(sender.deed(some.get(0)), write.to().group(), some);
       if (excess > 0) {
         throw new InvalidInput(
             write.sizeField(),
@@ -104,7 +113,8 @@ public record CommandWriter(
     Write.Sender sender = write.sender().orElseThrow();
     String name = sender instanceof Write.Host named ? named.name() : Deed.host(host);
     boolean isKnown = hasFormat(EntryCodec.FORMAT) || hasFormat(NeededFormat.of(write.expected()));
-    Write sent = isKnown ? write : write.expecting(Precondition.ANY_STATE);
+    Write sent =
+        isKnown || write.expected().hasTogether() ? write : write.expecting(Precondition.ANY_STATE);
     return new CommandSender(ownNamesOnly, this::isKnown, principal(write), name, sent);
   }
 

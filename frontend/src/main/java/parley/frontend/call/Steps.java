@@ -53,9 +53,13 @@ public interface Steps {
   /** Sends a write, and waits for the results of all its commands. */
   List<CommandResult> submitAll(Write write);
 
-  /** Does the same, and returns the result of the last command. */
+  /** Does the same, and returns the last result, or the one that has refused a transaction. */
   default CommandResult submit(Write write) {
-    return Iterables.getLast(submitAll(write));
+    List<CommandResult> results = submitAll(write);
+    return results.stream()
+        .filter(it -> write.expected().hasTogether() && it.kind() == CommandResult.Kind.REFUSED)
+        .findFirst()
+        .orElse(Iterables.getLast(results));
   }
 
   /** Does the same for a command that needs no options. */

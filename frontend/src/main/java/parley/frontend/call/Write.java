@@ -106,6 +106,14 @@ public record Write(
     return new Write(commands, sender, to, rule, defaults, state, clientHost, sizeField, isPost);
   }
 
+  /**
+   * Lets the commands take effect together or not at all, in place of any {@linkplain #expecting
+   * expected state}. Until the log has the format for this, the write is refused.
+   */
+  public Write together() {
+    return expecting(Expected.newBuilder().setTogether(commands.size()).build());
+  }
+
   /** Names the host by which the client reaches this one. Apps write it after mentioned names. */
   public Write via(String host) {
     return new Write(commands, sender, to, rule, defaults, expected, host, sizeField, isPost);

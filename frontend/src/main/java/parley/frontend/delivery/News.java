@@ -38,7 +38,7 @@ public final class News {
     Poll.in(entry.command()).ifPresent(poll -> addPoll(index, poll));
     if (entry.command() instanceof Command.Answer answer) {
       sheetsWithWork.merge(answer.index(), answer.replaces() != 0, Boolean::logicalOr);
-    } else if (entry.command() instanceof Command.Step step) {
+    } else if (entry.command() instanceof Command.Step step && !step.onlyNotifies()) {
       sheetsWithWork.put(step.index(), true);
     } else if (entry.command() instanceof Command.EditPost edit) {
       More.decode(edit.more())

@@ -10,6 +10,8 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
+import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -35,7 +37,7 @@ public class ApiError extends RuntimeException {
   private static final int VALUE_CHARS_MAX = 400;
 
   private final ErrorReason reason;
-  private final String text;
+  private String text;
   private final Map<String, String> metadata = new TreeMap<>();
   private final List<Any> details = new ArrayList<>();
 
@@ -84,6 +86,12 @@ public class ApiError extends RuntimeException {
   public final ApiError with(Message detail) {
     details.add(Any.pack(detail));
     return this;
+  }
+
+  /** Names the date of a series that the error concerns, by its start in two forms. */
+  public final ApiError about(LocalDateTime local, Instant start) {
+    text = "the date %s: %s".formatted(local, text);
+    return with("date", start);
   }
 
   /** Names the field of the request that causes the error. */

@@ -112,6 +112,14 @@ public final class SheetText {
     return Text.of("A series has stopped, because {name} can no longer post", author);
   }
 
+  public static Text datesChanged(Notification.Dates dates) {
+    return Text.of(
+        "Dates of a series have changed. New: {added}, moved: {moved}, removed: {removed}",
+        dates.getAdded(),
+        dates.getMoved(),
+        dates.getRemoved());
+  }
+
   /** Words a SHEET_PLACE_FREED. An option without a limit has no place that could become free. */
   public static Text vacancy(Notification notification) {
     List<Poll.Option> freed = freedOptions(notification);

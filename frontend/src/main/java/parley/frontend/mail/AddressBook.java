@@ -24,8 +24,8 @@ import parley.frontend.mail.smtp.MailAddress;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.RecordPage;
-import parley.frontend.replicas.StoredValues;
 import parley.log.RecordKind;
+import parley.log.StoredValues;
 import parley.proto.records.StoredEmail;
 import parley.proto.store.RecordsReply;
 

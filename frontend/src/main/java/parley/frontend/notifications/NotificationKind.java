@@ -177,6 +177,16 @@ public enum NotificationKind {
               Ring.eventsUrl(it.group())),
       Trait.ON_REQUEST,
       Trait.URGENT),
+  SERIES_CHANGED(
+      sheetStep(KindCase.SERIES_CHANGED),
+      Subject.DATES,
+      inAppsAsMessage((language, it) -> SheetText.datesChanged(it.getDates())),
+      it ->
+          it.forAll(
+              SheetText.datesChanged(it.notification().getDates()),
+              Text.verbatim(it.group()),
+              Ring.eventsUrl(it.group())),
+      Trait.ON_REQUEST),
   SCHEDULE_FAILED(
       command(Command.class, ScheduledPosts::isWrite),
       Subject.ACTOR,
@@ -263,6 +273,8 @@ public enum NotificationKind {
     HEALTH,
     /** A series, by its author and its group. */
     SERIES,
+    /** The changed dates of a series, its author, and a manager who has acted. */
+    DATES,
     NOTHING
   }
 

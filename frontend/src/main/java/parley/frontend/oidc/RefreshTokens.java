@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import parley.common.config.OidcSettings;
 import parley.frontend.background.HostSteps;
-import parley.frontend.replicas.StoredValues;
 import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.RecordKind;
+import parley.log.StoredValues;
 import parley.proto.records.StoredRefreshToken;
 import parley.proto.store.RecordsReply;
 

@@ -1,12 +1,15 @@
 package parley.frontend.replicas;
 
+import com.google.common.collect.Iterables;
 import io.grpc.Status;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import parley.frontend.error.Requester;
 import parley.log.Command;
 import parley.log.Entry;
@@ -39,6 +42,9 @@ public final class CommandLane {
 
   /** The first sequence of the newest submission with a command of this lane; 0 if none. */
   private long lastSubmission;
+
+  /** How many commands the producer takes at once: 1, or all of a transaction. */
+  private int atOnce = 1;
 
   private boolean isAbandoned;
   private boolean isPaused;
@@ -104,6 +110,16 @@ public final class CommandLane {
   /** Adds a command. This queue has no limit. The caller must limit how many commands it adds. */
   public void add(Command command) {
     add(command, true);
+  }
+
+  /** Adds the only commands of a new lane. They are sent side by side, or all are refused. */
+  public void addTransaction(List<? extends Command> commands) {
+    atOnce = commands.size();
+    if (commands.stream().anyMatch(sender::isRefused)) {
+      commands.forEach(command -> listener.onOutcome(command, NOT_PROVEN, 0));
+    } else {
+      commands.forEach(this::add);
+    }
   }
 
   private void add(Command command, boolean isNew) {
@@ -172,7 +188,7 @@ public final class CommandLane {
   private void makeReady(Command command) {
     unanswered++;
     ready.add(command);
-    if (ready.size() == 1) {
+    if (ready.size() == atOnce) {
       producer.onReady(this);
     }
   }
@@ -209,6 +225,12 @@ public final class CommandLane {
    * of outcomes in order.
    */
   private void maybeRefuse() {
+    if (refusal != null && atOnce > 1) {
+      Verdict why = refusal;
+      List<Command> all = Stream.concat(ready.stream(), held.stream()).toList();
+      withdraw();
+      all.forEach(command -> owner.guard(() -> listener.onOutcome(command, why, 0)));
+    }
     if (refusal == null || unanswered > 0) {
       return;
     }
@@ -234,9 +256,13 @@ public final class CommandLane {
     return ready.isEmpty();
   }
 
-  /** Returns the entry for the next command, which stays in the lane. */
-  Entry peek(long producerId, long sequence) {
-    return entry(producerId, sequence, ready.peek());
+  /** Returns the entries for the next command or transaction, which stays in the lane. */
+  List<Entry> peek(long producerId, long sequence) {
+    List<Entry> entries = new ArrayList<>(atOnce);
+    for (Command command : Iterables.limit(ready, atOnce)) {
+      entries.add(entry(producerId, sequence + entries.size(), command));
+    }
+    return entries;
   }
 
   /** Removes the next command, for the submission that begins at {@code firstSequence}. */

@@ -1,5 +1,6 @@
 package parley.frontend.replicas;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -116,12 +117,13 @@ public final class CommandProducer {
     return new CommandLane(this, references, sender, listener);
   }
 
-  /**
-   * Returns how many bytes of a submission this entry would take beyond the limit; 0 if it fits.
-   */
-  public int excessBytes(Deed deed, GroupRef group, Command command) {
-    Entry largest = new Entry(-1, Long.MAX_VALUE, true, deed, group, Precondition.LARGEST, command);
-    return Math.max(0, EntryCodec.encode(List.of(largest)).length - submissionBytesMax);
+  /** Returns by how many bytes these commands would exceed one submission; 0 if they fit. */
+  public int excessBytes(Deed deed, GroupRef group, List<? extends Command> commands) {
+    List<Entry> largest =
+        Lists.transform(
+            commands,
+            it -> new Entry(-1, Long.MAX_VALUE, true, deed, group, Precondition.LARGEST, it));
+    return Math.max(0, EntryCodec.encode(largest).length - submissionBytesMax);
   }
 
   /** Returns how many commands were taken and are not answered. */
@@ -161,21 +163,25 @@ public final class CommandProducer {
     }
   }
 
-  /** Takes one command from each lane in turn, and at least one in total. */
+  /** Takes one command or transaction from each lane in turn, and at least one in total. */
   private Submission nextSubmission() {
     ByteString.Output entries = ByteString.newOutput(1_024);
     List<Command> commands = new ArrayList<>();
     List<CommandLane> senders = new ArrayList<>();
     while (!lanes.isEmpty() && commands.size() < SUBMISSION_COMMANDS) {
       CommandLane lane = lanes.peek();
-      Entry entry = lane.peek(producerId, nextSequence + commands.size());
-      byte[] encoded = EntryCodec.encode(List.of(entry));
-      if (!commands.isEmpty() && entries.size() + encoded.length > submissionBytesMax) {
+      List<Entry> next = lane.peek(producerId, nextSequence + commands.size());
+      byte[] encoded = EntryCodec.encode(next);
+      if (!commands.isEmpty()
+          && (entries.size() + encoded.length > submissionBytesMax
+              || commands.size() + next.size() > SUBMISSION_COMMANDS)) {
         break;
       }
       entries.write(encoded, 0, encoded.length);
-      senders.add(lane);
-      commands.add(lane.poll(nextSequence, entry.sequence()));
+      for (Entry entry : next) {
+        senders.add(lane);
+        commands.add(lane.poll(nextSequence, entry.sequence()));
+      }
       lanes.poll();
       if (!lane.isEmpty()) {
         lanes.add(lane);

@@ -315,6 +315,6 @@ public record PostReferences(ReadIndex reads, ReplicaReader replicas, CommandPro
 
   /** Leaves room for the deed of an announcement. */
   private boolean fits(Command command, GroupRef group) {
-    return producer.excessBytes(new Deed(command.user(), 0), group, command) == 0;
+    return producer.excessBytes(new Deed(command.user(), 0), group, List.of(command)) == 0;
   }
 }

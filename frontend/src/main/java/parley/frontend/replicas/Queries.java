@@ -298,16 +298,22 @@ public final class Queries {
 
   /** Reads the names of all users who have a record of this kind. Only a host gets any. */
   public static Query<List<String>> recordOwners(RecordKind kind) {
-    return addOwners(kind, new ArrayList<>());
+    return recordOwners(kind, List.of());
   }
 
-  private static Query<List<String>> addOwners(RecordKind kind, List<String> owners) {
+  /** Does the same for one key, or for any if the list is empty. */
+  public static Query<List<String>> recordOwners(RecordKind kind, List<Long> key) {
+    return addOwners(
+        RecordsRequest.newBuilder().addKinds(kind.number()).addAllKeys(key), new ArrayList<>());
+  }
+
+  private static Query<List<String>> addOwners(RecordsRequest.Builder which, List<String> owners) {
     String last = Iterables.getLast(owners, "");
-    return records(RecordsRequest.newBuilder().addKinds(kind.number()).setAfterOwner(last))
+    return records(which.clone().setAfterOwner(last))
         .flatMap(
             reply -> {
               owners.addAll(reply.getOwnersList());
-              return reply.getMoreOwners() ? addOwners(kind, owners) : Query.answered(owners);
+              return reply.getMoreOwners() ? addOwners(which, owners) : Query.answered(owners);
             });
   }
 

@@ -63,6 +63,7 @@ import parley.frontend.v1.posts.PostMethods;
 import parley.frontend.v1.posts.PostStream;
 import parley.frontend.v1.posts.QuoteMethods;
 import parley.frontend.v1.posts.ReactionMethods;
+import parley.frontend.v1.posts.SeasonMethods;
 import parley.frontend.v1.posts.SeriesMethods;
 import parley.frontend.v1.posts.SheetMethods;
 import parley.frontend.v1.posts.ThreadMethods;
@@ -133,6 +134,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages)),
           new Feature<>(PollMethods.CALLS, s -> new PollMethods()),
           new Feature<>(SheetMethods.CALLS, s -> new SheetMethods(s.loop.random())),
+          new Feature<>(SeasonMethods.CALLS, s -> new SeasonMethods(s.loop.random())),
           new Feature<>(SeriesMethods.CALLS, s -> new SeriesMethods(s.personal)),
           new Feature<>(UpcomingMethod.CALLS, s -> new UpcomingMethod()),
           new Feature<>(ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal)),

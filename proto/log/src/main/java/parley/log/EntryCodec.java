@@ -29,7 +29,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0. The
    * constants below name those that code refers to, and releases.md describes all.
    */
-  public static final int FORMAT = 38;
+  public static final int FORMAT = 39;
 
   /**
    * The format of the previous release. A cluster serves only at this format or a later one, so
@@ -147,6 +147,9 @@ public final class EntryCodec {
    * that stores delayed push notifications.
    */
   public static final int SAFE_DEFAULTS_FORMAT = 37;
+
+  /** The first format with transactions, absences, and series whose options have identities. */
+  public static final int TRANSACTION_FORMAT = 39;
 
   /** The year 2025, in milliseconds since 1970. A clock that shows less was not set yet. */
   public static final long EARLIEST_TIME_MS = 1_735_689_600_000L;

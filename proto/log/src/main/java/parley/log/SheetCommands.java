@@ -94,6 +94,11 @@ public interface SheetCommands {
       return action().getKindCase() == kind;
     }
 
+    /** Returns whether the step changes nothing, and so can follow any other. */
+    default boolean onlyNotifies() {
+      return is(KindCase.REFUSED) || is(KindCase.ANSWERED) || is(KindCase.SERIES_CHANGED);
+    }
+
     /** Returns whose action the step reports. */
     default String organizer() {
       return by().isEmpty() ? author() : by();

@@ -245,7 +245,8 @@ final class LookupQuery {
               ? new SheetStepQuery(request, reads, visibility).answer().build()
               : forbidden;
       case UPCOMING -> new UpcomingQuery(request, reads, visibility).answer();
-      case SERIES -> new UpcomingQuery(request, reads, visibility).series();
+      case SERIES -> new SeriesQuery(request, reads, visibility).series();
+      case ABSENCES -> new SeriesQuery(request, reads, visibility).absences();
       case UNRECOGNIZED -> forbidden;
     };
   }

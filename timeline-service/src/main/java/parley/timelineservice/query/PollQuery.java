@@ -108,7 +108,13 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     } else {
       sheet.own().ifPresent(held -> addOwn(held, claims, results));
     }
-    return results.setOwnAnswerVersion(ownVersion(post, claims.sheet(), results)).build();
+    int version = ownVersion(post, claims.sheet(), results);
+    if (claims.sheet().hasSeries()) {
+      results.addAllOwnAbsences(Absences.on(reads.community(), claims.sheet(), user));
+      version +=
+          new Absences(reads.community(), claims.sheet().getSeries().getId()).of(user).getVersion();
+    }
+    return results.setOwnAnswerVersion(version).build();
   }
 
   /**

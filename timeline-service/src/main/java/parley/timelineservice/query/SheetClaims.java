@@ -1,16 +1,15 @@
 package parley.timelineservice.query;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Optional;
 import parley.log.RecordKind;
 import parley.log.SheetCommands.Answer.Claim;
+import parley.log.StoredValues;
 import parley.proto.records.StoredName;
 import parley.proto.store.Sheet;
 import parley.proto.store.SheetAction;
 import parley.proto.store.SheetClaim;
 import parley.timelineservice.state.community.Community;
-import parley.timelineservice.state.records.Records;
 import parley.timelineservice.state.sheets.Sheets;
 
 /**
@@ -55,7 +54,7 @@ record SheetClaims(
             .setPerson(claim.person())
             .setTicket(claim.ticket())
             .setWaited(claim.waited())
-            .setName(claim.person() == 0 ? "" : name(user, claim.person()));
+            .setName(name(community, user, claim.person()));
     if (claim.waited() && closing.isPresent()) {
       List<Long> first = closing.get().getFirstWaitingList();
       described.setWaits(
@@ -67,13 +66,14 @@ record SheetClaims(
     return described.build();
   }
 
-  private String name(String user, long person) {
-    try {
-      Optional<Records.Stored> stored =
-          community.records().find(user, RecordKind.ANSWER_NAME, person);
-      return stored.isEmpty() ? "" : StoredName.parseFrom(stored.get().put().value()).getName();
-    } catch (InvalidProtocolBufferException erased) {
-      return "";
-    }
+  /** Returns the name of one of a user's people; empty for herself, and if it is removed. */
+  static String name(Community community, String user, long person) {
+    return person == 0
+        ? ""
+        : community
+            .records()
+            .find(user, RecordKind.ANSWER_NAME, person)
+            .map(it -> StoredValues.decode(StoredName.parser(), it.put().value()).getName())
+            .orElse("");
   }
 }

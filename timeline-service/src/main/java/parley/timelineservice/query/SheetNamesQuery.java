@@ -28,9 +28,10 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
         reads.commands(new TreeSet<>(List.of(request.getIndex())))) {
       if (mayReadNames(post)) {
         GroupRef group = post.entry().group().at(post.index());
+        Sheet sheet = Poll.in(post.entry().command()).flatMap(Poll::sheet).orElseThrow();
         return request.getPart() == SheetRequest.Part.ANSWERS
-            ? answered(group, Poll.in(post.entry().command()).flatMap(Poll::sheet).orElseThrow())
-            : unanswered(group);
+            ? answered(group, sheet)
+            : unanswered(group, sheet);
       }
     }
     return SheetReply.newBuilder().setForbidden(true).build();
@@ -78,7 +79,7 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
     return page.build();
   }
 
-  private SheetReply unanswered(GroupRef group) {
+  private SheetReply unanswered(GroupRef group, Sheet sheet) {
     if (group.isNone() || group.isFollowers()) {
       return SheetReply.getDefaultInstance();
     }
@@ -101,7 +102,9 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
             .toList();
     SheetReply.Builder page = pageOver(members);
     for (long member : closing().isPresent() ? withoutStoredAnswer(silent) : silent) {
-      row(group, name(member)).ifPresent(page::addRows);
+      row(group, name(member))
+          .map(row -> row.addAllAbsences(Absences.on(reads.community(), sheet, row.getUser())))
+          .ifPresent(page::addRows);
     }
     return page.build();
   }
@@ -133,7 +136,8 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
         .setNext(size == request.getLimit() ? positions.get(size - 1) + 1 : 0);
   }
 
-  private Optional<SheetReply.Row.Builder> row(GroupRef group, String user) {
+  /** Begins the row of a user whom the caller may read in a group. */
+  Optional<SheetReply.Row.Builder> row(GroupRef group, String user) {
     int id = reads.community().users().id(user);
     if (id == Users.UNKNOWN || !visibility.mayRead(group.scope(), user)) {
       return Optional.empty();

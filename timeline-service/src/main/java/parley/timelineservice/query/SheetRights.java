@@ -3,6 +3,7 @@ package parley.timelineservice.query;
 import parley.log.Entry;
 import parley.log.GroupRole;
 import parley.log.Poll;
+import parley.proto.store.Sheet;
 import parley.timelineservice.state.members.Users;
 import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.state.reads.Visibility;
@@ -13,20 +14,24 @@ record SheetRights(boolean organizes, boolean seesNames) {
 
   /** Returns the caller's present rights, which are none if the entry has no sheet. */
   static SheetRights of(TimelineReads reads, Visibility visibility, Entry post) {
+    return Poll.in(post.command())
+        .flatMap(Poll::sheet)
+        .map(sheet -> of(reads, visibility, post.command().user(), post.group().id(), sheet))
+        .orElse(NONE);
+  }
+
+  /** Does the same for a sheet of an author in a group, which need not be posted yet. */
+  static SheetRights of(
+      TimelineReads reads, Visibility visibility, String author, int group, Sheet sheet) {
     int caller = visibility.callerId();
     if (caller == Users.UNKNOWN || !visibility.standing(caller).isMember()) {
       return NONE;
     }
-    boolean isAuthor = reads.community().users().id(post.command().user()) == caller;
-    boolean manages = visibility.role(post.group().id()) == GroupRole.MANAGER;
-    return Poll.in(post.command())
-        .flatMap(Poll::sheet)
-        .map(
-            sheet ->
-                new SheetRights(
-                    isAuthor || manages,
-                    isAuthor || sheet.getNamesShared() || manages && sheet.getManagersSeeNames()))
-        .orElse(NONE);
+    boolean isAuthor = reads.community().users().id(author) == caller;
+    boolean manages = visibility.role(group) == GroupRole.MANAGER;
+    return new SheetRights(
+        isAuthor || manages,
+        isAuthor || sheet.getNamesShared() || manages && sheet.getManagersSeeNames());
   }
 
   /** Removing an answer and listing who has not answered would reveal names. */

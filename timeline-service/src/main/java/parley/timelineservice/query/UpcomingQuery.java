@@ -5,16 +5,12 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import parley.log.Command;
-import parley.log.GroupRole;
 import parley.log.PostingKind;
-import parley.log.RecordKind;
-import parley.log.SeriesRecords;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.SheetReply;
 import parley.timelineservice.state.members.Users;
 import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.state.reads.Visibility;
-import parley.timelineservice.state.records.Records;
 import parley.timelineservice.state.sheets.Sheets;
 
 /**
@@ -38,40 +34,8 @@ record UpcomingQuery(LookupRequest request, TimelineReads reads, Visibility visi
     return reply.build();
   }
 
-  /** Lists the series of the caller's groups whose authors she may read. */
-  SheetReply series() {
-    long wanted = request.getSheet().getIndex();
-    SheetReply.Builder reply = SheetReply.newBuilder();
-    for (int group : groups()) {
-      long from = SeriesRecords.key(group, 0);
-      long to = SeriesRecords.key(group + 1, 0);
-      if (wanted != 0) {
-        from = Math.max(from, wanted);
-        to = Math.min(to, wanted + 1);
-      }
-      for (Records.Stored stored :
-          reads
-              .community()
-              .records()
-              .withKeys(RecordKind.SERIES, from, to, limit() - reply.getSeriesCount())) {
-        String author = stored.put().owner();
-        boolean organizes =
-            author.equals(request.getCaller()) || visibility.role(group) == GroupRole.MANAGER;
-        if (organizes || visibility.mayRead(author)) {
-          reply
-              .addSeriesBuilder()
-              .setAuthor(author)
-              .setKey(stored.put().key())
-              .setIndex(stored.index())
-              .setValue(stored.put().value())
-              .setOrganizes(organizes);
-        }
-      }
-    }
-    return reply.build();
-  }
-
-  private List<Integer> groups() {
+  /** Returns the caller's groups that the request is about. */
+  List<Integer> groups() {
     return visibility.groupsOf(visibility.callerId()).stream()
         .map(own -> own.group().id())
         .filter(id -> !request.getSheet().hasGroup() || id == request.getSheet().getGroup())

@@ -47,6 +47,7 @@ public final class EntryHash {
           hash(1, member.getStateValue(), member.getStaff() ? 1 : 0, member.getWorkingLinks());
       case ROLE -> hash(2, expected.getRoleValue(), 0, 0);
       case NO_NEWER_ANSWER -> 3;
+      case TOGETHER -> hash(4, expected.getTogether(), 0, 0);
       case STATE_NOT_SET -> 0;
     };
   }

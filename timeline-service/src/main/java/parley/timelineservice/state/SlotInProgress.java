@@ -1,7 +1,11 @@
 package parley.timelineservice.state;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Function;
+import parley.log.Entry;
 import parley.log.Outcome;
 import parley.timelineservice.state.values.Change;
 
@@ -15,11 +19,26 @@ public final class SlotInProgress {
   private final List<long[]> keys;
   private final List<Change> changes = new ArrayList<>();
 
-  SlotInProgress(long slot, long firstIndex, int entries) {
+  private final List<Entry> entries;
+
+  /** The outcomes of the entries that are left of a transaction. */
+  private Iterator<Outcome> decided = Collections.emptyIterator();
+
+  SlotInProgress(long slot, long firstIndex, List<Entry> entries) {
+    this.entries = entries;
     this.slot = slot;
     this.firstIndex = firstIndex;
-    this.results = new ArrayList<>(entries);
-    this.keys = new ArrayList<>(entries);
+    this.results = new ArrayList<>(entries.size());
+    this.keys = new ArrayList<>(entries.size());
+  }
+
+  /** Returns the outcome of the present entry, which is in a transaction. Its first decides all. */
+  Outcome outcomeInTransaction(Function<Entry, Outcome> alone) {
+    if (!decided.hasNext()) {
+      decided =
+          Transactions.judge(entries.subList(results.size(), entries.size()), alone).iterator();
+    }
+    return decided.next();
   }
 
   /** Returns the index that the next command to take effect gets. */

@@ -113,7 +113,7 @@ public final class StateMachine {
       throw new IllegalArgumentException(
           "slot " + slot + " cannot be applied after slot " + appliedSlot);
     }
-    SlotInProgress progress = new SlotInProgress(slot, appliedIndex + 1, entries.size());
+    SlotInProgress progress = new SlotInProgress(slot, appliedIndex + 1, entries);
     for (Entry entry : entries) {
       try {
         apply(entry, progress);
@@ -176,8 +176,11 @@ public final class StateMachine {
   /** Executes a producer's next command. Every command takes this one path. */
   private void take(Entry entry, SlotInProgress slot) {
     long index = slot.nextIndex();
-    Rule rule = dispatch.ruleFor(new Context(entry, format, index, appliedIndex));
-    Outcome outcome = judge(entry, rule);
+    Rule rule = ruleFor(entry, index);
+    Outcome outcome =
+        Transactions.sizeOf(entry) == 0
+            ? judge(entry, rule)
+            : slot.outcomeInTransaction(one -> judge(one, ruleFor(one, index)));
     producers.take(entry.producerId(), outcome, slot);
     if (outcome != Outcome.DONE) {
       slot.ineffective(new Result.Executed(outcome, 0));
@@ -191,6 +194,10 @@ public final class StateMachine {
     rule.tally().run();
     digest = digestAfter(digest, entry);
     slot.effective(PostingKeys.of(index, entry, community.users()::idEver));
+  }
+
+  private Rule ruleFor(Entry entry, long index) {
+    return dispatch.ruleFor(new Context(entry, format, index, appliedIndex));
   }
 
   private Outcome judge(Entry entry, Rule rule) {

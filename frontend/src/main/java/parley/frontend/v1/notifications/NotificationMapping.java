@@ -101,6 +101,17 @@ final class NotificationMapping {
             .setGroup(series.getGroup().getName())
             .setTime(PostMapping.time(series.getStoppedMs()));
       }
+      case DATES -> {
+        Step step = (Step) posting.command();
+        var notice = step.action().getSeriesChanged();
+        notification
+            .getDatesBuilder()
+            .setAdded(notice.getAdded())
+            .setMoved(notice.getMoved())
+            .setRemoved(notice.getRemoved())
+            .setFirstTime(PostMapping.time(notice.getFirstMs()));
+        yield notification.setUser(posting.user()).setAbout(step.by());
+      }
       case NOTHING -> notification;
     };
   }

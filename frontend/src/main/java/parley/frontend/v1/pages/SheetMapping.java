@@ -18,9 +18,12 @@ import parley.frontend.i18n.SheetText;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Poll;
+import parley.proto.store.Absence;
 import parley.proto.store.PollResults;
 import parley.proto.store.Sheet;
 import parley.proto.store.SheetClaim;
+import parley.proto.store.SheetReply;
+import parley.proto.v1.ListSheetAnswersResponse.Answer;
 import parley.proto.v1.NewPoll;
 import parley.proto.v1.NewSheet;
 import parley.proto.v1.SeriesDate;
@@ -188,6 +191,26 @@ public final class SheetMapping {
     return people.values().stream().map(Person.Builder::build).toList();
   }
 
+  /** Returns who is away. */
+  public static Person person(Absence absence) {
+    return Person.newBuilder().setId(absence.getPerson()).setName(absence.getName()).build();
+  }
+
+  /** Converts a row of names. */
+  public static Answer.Builder encode(SheetReply.Row row, SheetOrBuilder sheet) {
+    Answer.Builder answer =
+        Answer.newBuilder()
+            .setUser(row.getUser())
+            .setDisplayName(row.getDisplayName())
+            .addAllChoices(row.getChoicesList())
+            .setIndex(row.getIndex())
+            .addAllPeople(people(row.getClaimsList()))
+            .setAway(row.getAbsencesCount() > 0)
+            .setOutdated(isOutdated(sheet, row.getRevision(), options(row.getClaimsList())));
+    PostMapping.timeIfAny(row.getTimeMs()).ifPresent(answer::setTime);
+    return answer;
+  }
+
   /** Returns the options of these choices, including those that wait. */
   public static List<Integer> options(List<SheetClaim> claims) {
     return claims.stream().map(SheetClaim::getOption).distinct().sorted().toList();
@@ -216,7 +239,7 @@ public final class SheetMapping {
         .build();
   }
 
-  private static Names names(Sheet sheet) {
+  public static Names names(Sheet sheet) {
     if (sheet.getNamesShared()) {
       return Names.READERS;
     }
@@ -268,6 +291,11 @@ public final class SheetMapping {
           .setMayWithdraw(results.getOwnAnswer() != 0 && (!poll.getEnded() || isBeforeEvent))
           .setOrganizes(results.getOrganizes())
           .setManagesAnswers(results.getManagesAnswers());
+      results.getOwnAbsencesList().stream()
+          .filter(
+              it ->
+                  sheet.getOwnPeopleList().stream().noneMatch(one -> one.getId() == it.getPerson()))
+          .forEach(it -> sheet.addOwnAway(person(it)));
       nextReminderMs(results, nowMs).map(PostMapping::time).ifPresent(sheet::setNextReminderTime);
     }
   }

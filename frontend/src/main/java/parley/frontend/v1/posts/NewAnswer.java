@@ -51,17 +51,18 @@ record NewAnswer(Tally tally, List<Choice> choices) {
     if (request.getPeopleCount() > 0 && request.getChoicesCount() > 0) {
       throw new InvalidInput("people", "the answer has both 'choices' and 'people': send one");
     }
-    for (Person person : request.getPeopleList()) {
-      InputRules.checkIndexIfAny("people.id", person.getId());
-      String name = person.getName().strip();
-      InputRules.checkOneLine("people.name", name);
-      if (!person.getName().isEmpty()
-          && (PollMapping.isBlank(name)
-              || name.codePointCount(0, name.length()) > NAME_CHARS_MAX)) {
-        throw new InvalidInput(
-            "people.name",
-            "the name %s needs 1 to %d characters".formatted(ApiError.quote(name), NAME_CHARS_MAX));
-      }
+    request.getPeopleList().forEach(NewAnswer::check);
+  }
+
+  static void check(Person person) {
+    InputRules.checkIndexIfAny("people.id", person.getId());
+    String name = person.getName().strip();
+    InputRules.checkOneLine("people.name", name);
+    if (!person.getName().isEmpty()
+        && (PollMapping.isBlank(name) || name.codePointCount(0, name.length()) > NAME_CHARS_MAX)) {
+      throw new InvalidInput(
+          "people.name",
+          "the name %s needs 1 to %d characters".formatted(ApiError.quote(name), NAME_CHARS_MAX));
     }
   }
 
@@ -87,7 +88,12 @@ record NewAnswer(Tally tally, List<Choice> choices) {
     List<Choice> choices = new ArrayList<>();
     for (Person person : people.stream().filter(it -> it.getChoicesCount() > 0).toList()) {
       tally.checkChoices(person.getChoicesList());
-      long id = idOf(person, tally, names);
+      long id =
+          idOf(
+              person,
+              tally.sheet(),
+              names,
+              Lists.transform(tally.results().getOwnClaimsList(), SheetClaim::getPerson));
       if (!ids.add(id)) {
         throw new InvalidInput("people", "the answer has a person twice: remove one");
       }
@@ -98,16 +104,16 @@ record NewAnswer(Tally tally, List<Choice> choices) {
     return new NewAnswer(tally, choices);
   }
 
-  private static long idOf(Person person, Tally tally, AnswerNames names) {
+  /** Returns the id of a person. Ids that are in use stay valid after their name is removed. */
+  static long idOf(Person person, Sheet sheet, AnswerNames names, List<Long> inUse) {
     long id = person.getId();
     if (id == 0 && person.getName().isEmpty()) {
       return 0;
-    } else if (!tally.poll().sheet().orElseThrow().getSeveralPeople()) {
+    } else if (!sheet.getSeveralPeople()) {
       throw new InvalidInput("people", "this sign-up takes one answer per member: name nobody");
     } else if (id == 0) {
       return names.use(person.getName().strip());
-    } else if (names.use(id)
-        || tally.results().getOwnClaimsList().stream().anyMatch(it -> it.getPerson() == id)) {
+    } else if (names.use(id) || inUse.contains(id)) {
       return id;
     }
     throw new InvalidInput(

@@ -1,204 +1,235 @@
 package parley.frontend.v1.posts;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
-import parley.frontend.call.InputRules;
+import java.util.TreeMap;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
-import parley.frontend.replicas.Lookup;
-import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.SheetMapping;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Occurrence;
+import parley.frontend.v1.steps.Occurrence.Option;
 import parley.frontend.v1.steps.PlannedSeries;
-import parley.frontend.v1.writing.DraftRules;
-import parley.frontend.v1.writing.PostChange;
-import parley.log.More;
-import parley.log.Poll;
-import parley.proto.records.StoredSeries.Change;
-import parley.proto.records.StoredSeries.Fields;
+import parley.log.Command;
 import parley.proto.store.Sheet;
 import parley.proto.v1.ErrorReason;
+import parley.proto.v1.Series.Effect;
 import parley.proto.v1.UpdateSeriesRequest;
 import parley.proto.v1.UpdateSheetRequest;
 
 /**
- * Applies an UpdateSeries request to a series as it was read, and to its dates that are posted. For
- * one attempt of one call.
- *
- * <p>A change of posted dates is one correction for each, and not atomic. Repeating the call
- * completes it.
+ * Computes all that an UpdateSeries request does to the dates as they were read: a new plan, and an
+ * edit for each post. It writes nothing, so a refusal leaves nothing. For one attempt of one call.
  */
-record SeriesChange(Call call, NamedUser user, PlannedSeries before, UpdateSeriesRequest request) {
-  private static final long SHIFT_DAYS_MAX = 28;
-  private static final long DURATION_DAYS_MAX = 7;
+final class SeriesChange {
+  private final Call call;
+  private final NamedUser user;
+  private final SeriesDates before;
+  private final PlannedSeries series;
+  private final UpdateSeriesRequest request;
+  private final long nowMs;
+  private final NavigableMap<Integer, Occurrence> after;
+  private final List<Effect> effects = new ArrayList<>();
+  private final List<Command> edits = new ArrayList<>();
+  private LocalDate lastDay;
 
-  /** Returns the record after the request; the same one if no date changes. */
-  PlannedSeries apply() {
-    if (request.getNumber() < 0 || request.getNumber() >= before.value().getCount()) {
+  /** Computes the change, or throws its refusal. */
+  SeriesChange(Call call, NamedUser user, SeriesDates before, UpdateSeriesRequest request) {
+    this.call = call;
+    this.user = user;
+    this.before = before;
+    this.request = request;
+    series = before.series();
+    nowMs = call.services().time().nowMs();
+    after = new TreeMap<>(before.dates());
+    lastDay =
+        request.hasLastDay()
+            ? SeriesMethods.lastDay(request.getLastDay(), series.regularStart(0).toLocalDate(), -1)
+            : series.lastDay();
+    if (namesFields()) {
+      changeFields();
+    }
+    if (request.hasLastDay() || request.getFollowing() && request.hasStartTime()) {
+      after.tailMap(request.hasLastDay() ? 0 : request.getNumber()).replaceAll((n, it) -> cut(it));
+    }
+    after.forEach(
+        (number, date) -> onDate(number, () -> compare(before.dates().get(number), date)));
+  }
+
+  private boolean namesFields() {
+    return request.hasSkipped()
+        || request.hasText()
+        || request.hasStartTime()
+        || request.hasDurationMinutes()
+        || request.hasDeadlineTime()
+        || request.hasLocation()
+        || request.getOptionsCount() > 0;
+  }
+
+  private void changeFields() {
+    int first = request.getNumber();
+    Occurrence named = after.get(first);
+    if (named == null || named.cutOff()) {
       throw new InvalidInput(
           "number",
-          "the series has no date %d: use 0 to %d"
-              .formatted(request.getNumber(), before.value().getCount() - 1));
+          "the series has no date %d: it is deleted, or after the last day".formatted(first));
     }
-    if (request.getIfNotPosted()
-        && numbers().anyMatch(number -> before.postOf(number).isPresent())) {
-      throw CallError.stateChanged("if_not_posted", "the date was posted in the meantime");
+    DateChange change = new DateChange(series, named, request);
+    onDate(first, () -> change.check(nowMs));
+    for (Occurrence date : before.dates().tailMap(first).values()) {
+      Tally post = before.posts().get(date.number());
+      boolean isOver = hasBegun(date) || post != null && date.skipped();
+      // The named date is refused later if it is over, unless it only marks where a change begins.
+      boolean isNamed =
+          date == named
+              && (!request.getFollowing() || request.hasSkipped() || request.hasStartTime());
+      if (isNamed || request.getFollowing() && !isOver) {
+        onDate(date.number(), () -> after.put(date.number(), change.applyTo(date)));
+      }
     }
-    PlannedSeries after =
-        before.with(
-            Change.newBuilder()
-                .setNumber(request.getNumber())
-                .setFollowing(request.getFollowing())
-                .setFields(fields())
-                .build());
-    boolean resumes = request.getResume() && before.isStopped();
-    if (!resumes && numbers().allMatch(number -> after.date(number).equals(before.date(number)))) {
-      return before;
+    if (request.hasStartTime() && !request.hasLastDay()) {
+      lastDay = Comparators.max(lastDay, after.get(first).start().toLocalDate());
     }
-    if (request.hasReplaces() && request.getReplaces() != before.value().getRevision()
-        || numbers().anyMatch(number -> before.postOf(number).equals(Optional.of(0L)))) {
-      throw new ApiError(
-          ErrorReason.EDIT_CONFLICT,
-          "the series has changed in the meantime: read it again, and retry");
-    }
-    return after.with(
-        it ->
-            it.setRevision(it.getRevision() + 1)
-                .setChangedMs(Math.max(nowMs(), it.getChangedMs()))
-                .setStoppedMs(resumes ? 0 : it.getStoppedMs()));
   }
 
-  private IntStream numbers() {
-    return IntStream.range(
-        request.getNumber(),
-        request.getFollowing() ? before.value().getCount() : request.getNumber() + 1);
+  /** A later last day adds no date in the past, and brings back no cancelled one. */
+  private Occurrence cut(Occurrence date) {
+    boolean isAfter = date.start().toLocalDate().isAfter(lastDay);
+    boolean isPosted = before.posts().containsKey(date.number());
+    if (isPosted && date.skipped()) {
+      return date;
+    } else if (isPosted && isAfter && hasBegun(date)) {
+      throw new InvalidInput(
+              "last_day",
+              ErrorReason.DATE_AFTER_LAST_DAY,
+              "it has begun, and lies after {last_day}: choose a later last day",
+              lastDay)
+          .about(date.start(), startOf(date));
+    }
+    return date.withCutOff(
+        isAfter || date.cutOff() && (hasBegun(date) || date.number() == series.size() - 1));
   }
 
-  private long nowMs() {
-    return call.services().time().nowMs();
-  }
-
-  private Fields fields() {
-    Fields.Builder fields = Fields.newBuilder();
-    PlannedSeries.Date date = before.date(request.getNumber());
-    if (request.hasSkipped()) {
-      fields.setSkipped(request.getSkipped());
+  private void compare(Occurrence old, Occurrence date) {
+    if (date.equals(old) || old.cutOff() && date.cutOff()) {
+      return;
     }
-    if (request.hasText()) {
-      fields.setText(text(date));
+    Tally post = before.posts().get(date.number());
+    boolean isPosted = series.postOf(date.number()).isPresent();
+    if (isPosted && request.getIfNotPosted()) {
+      throw CallError.stateChanged("if_not_posted", "it was posted in the meantime");
+    } else if (isPosted && post == null) {
+      throw SeriesMethods.conflict(); // A host is posting it right now.
     }
-    if (request.hasStartTime()) {
-      fields.setShiftMinutes(shiftMinutes());
-    }
-    if (request.hasDurationMinutes()) {
-      fields.setDurationMinutes(checkDuration(request.getDurationMinutes()));
-    }
-    if (request.hasLocation()) {
-      SheetMapping.checkLocation("location", request.getLocation());
-      fields.setLocation(request.getLocation().strip());
-    }
-    InputRules.checkCount(
-        "options", request.getOptionsCount(), Poll.SHEET_OPTIONS_MAX, "options", "per sign-up");
-    if (request.getOptionsCount() > 0) {
-      Poll changed = SheetCorrection.withOptions(date.poll(), request.getOptionsList());
-      fields
-          .getOptionsBuilder()
-          .addAllTexts(changed.options())
-          .addAllPlaces(changed.sheet().orElseThrow().getPlacesList());
-    }
-    return fields.build();
-  }
-
-  private String text(PlannedSeries.Date date) {
-    More more = More.decode(before.post(date, 0).more());
-    String text = SheetMapping.withoutNotice(request.getText(), more);
-    if (!user.name().equals(before.author())) {
-      throw new ApiError(
-          ErrorReason.SHEET_AUTHOR_ONLY, "only the author of the sign-up can change its text");
-    }
-    call.rules().checkPost("", text, more.warning());
-    DraftRules.checkNotEmpty(text, more, "write something, or skip the date");
-    return text;
-  }
-
-  private int shiftMinutes() {
-    long startMs = SheetMapping.millis(request.getStartTime());
-    long minutes = before.shiftMinutes(request.getNumber(), startMs);
-    if (startMs <= nowMs() || Math.abs(minutes) > TimeUnit.DAYS.toMinutes(SHIFT_DAYS_MAX)) {
-      throw PollMapping.invalid(
+    boolean isMoved = !old.start().equals(date.start());
+    if (date.isOn()
+        && (isMoved || !old.isOn())
+        && after.values().stream()
+            .anyMatch(it -> it != date && it.isOn() && it.start().equals(date.start()))) {
+      throw new InvalidInput(
           "start_time",
-          "the date can't start at {}: choose a future time within {} days of its regular one",
-          Instant.ofEpochMilli(startMs),
-          SHIFT_DAYS_MAX);
+          ErrorReason.DATE_TAKEN,
+          "another date starts at {} too: choose another time, or skip that date first",
+          date.start());
     }
-    return (int) minutes;
-  }
-
-  static int checkDuration(long minutes) {
-    if (minutes < 0 || minutes > TimeUnit.DAYS.toMinutes(DURATION_DAYS_MAX)) {
-      throw PollMapping.invalid(
-          "duration_minutes",
-          "a date can't last {} minutes: use at most {} days",
-          minutes,
-          DURATION_DAYS_MAX);
-    }
-    return (int) minutes;
-  }
-
-  /** Gives the posts of the request's dates its fields. They keep what else was corrected there. */
-  void correctPosts(PlannedSeries after) {
-    numbers()
-        .forEach(
-            number -> before.postOf(number).ifPresent(post -> correct(post, after.date(number))));
-  }
-
-  private void correct(long post, PlannedSeries.Date date) {
-    while (!call.ask(new Lookup().command(post)).post(post).isNone()) {
-      Tally tally = Tally.read(call, post);
-      if (tally.isFinal(call) || tally.poll().isCancelled()) {
-        return;
+    if (post != null) {
+      if (old.skipped()) {
+        throw post.ended();
       }
-      Optional<PostChange> change =
-          new SheetCorrection(call, user.name(), tally).apply(correction(tally, date));
-      if (change.isEmpty() || tally.maybeChange(call, user, change.get())) {
-        return;
-      }
-      call.sync();
+      new SheetCorrection(call, user.name(), post)
+          .identifying(Lists.transform(date.options(), Option::id))
+          .apply(correction(post, old, date))
+          .ifPresent(change -> edits.addAll(post.write(call, user, change).commands()));
+    }
+    Effect.Builder effect = Effect.newBuilder().setNumber(date.number()).setPosted(isPosted);
+    if (old.isOn() && (isPosted || !hasBegun(old))) {
+      effect.setOldStartTime(PostMapping.time(series.millis(old.start())));
+    }
+    if (date.isOn() && (isPosted || !hasBegun(date))) {
+      effect.setStartTime(PostMapping.time(series.millis(date.start())));
+    }
+    if (effect.hasOldStartTime() != effect.hasStartTime()) {
+      effects.add(
+          effect.setKind(effect.hasStartTime() ? Effect.Kind.ADDED : Effect.Kind.REMOVED).build());
+    } else if (effect.hasStartTime()) {
+      effects.add(effect.setKind(isMoved ? Effect.Kind.MOVED : Effect.Kind.CHANGED).build());
     }
   }
 
-  private UpdateSheetRequest correction(Tally tally, PlannedSeries.Date date) {
-    Sheet.Event old = tally.poll().sheet().orElseThrow().getEvent();
-    long startMs = request.hasStartTime() ? date.event().getStartMs() : old.getStartMs();
-    long durationMs =
-        request.hasDurationMinutes()
-            ? TimeUnit.MINUTES.toMillis(request.getDurationMinutes())
-            : Math.max(0, old.getEndMs() - old.getStartMs());
-    Sheet.Event event =
-        old.toBuilder()
-            .setStartMs(startMs)
-            .setEndMs(durationMs == 0 || startMs == 0 ? 0 : startMs + durationMs)
-            .setLocation(request.hasLocation() ? date.event().getLocation() : old.getLocation())
-            .build();
-    var correction =
-        UpdateSheetRequest.newBuilder()
-            .setIndex(tally.post().index())
-            .setEvent(SheetMapping.encode(event))
-            .addAllOptions(request.getOptionsList())
-            .setCancel(request.getSkipped());
-    if (request.hasText()) {
-      correction.setText(date.text());
+  /** Names only the fields that differ, so that the post keeps all others to the second. */
+  private UpdateSheetRequest correction(Tally post, Occurrence old, Occurrence date) {
+    var correction = UpdateSheetRequest.newBuilder().setIndex(post.post().index());
+    if (!date.isOn()) {
+      return correction.setCancel(true).build();
     }
-    if (startMs != old.getStartMs()
-        && !tally.poll().endedEarly()
-        && date.poll().endsMs() > nowMs()) {
-      correction.setEndTime(PostMapping.time(date.poll().endsMs()));
+    boolean isMoved = !date.start().equals(old.start());
+    Sheet.Event.Builder event = post.sheet().getEvent().toBuilder().setLocation(date.location());
+    if (isMoved || date.durationMinutes() != old.durationMinutes()) {
+      event.setStartMs(series.event(date).getStartMs()).setEndMs(series.event(date).getEndMs());
     }
-    return correction.build();
+    if (date.leadMinutes() != old.leadMinutes()
+            && !(post.poll().endedEarly() && request.getFollowing())
+        || isMoved && !post.poll().endedEarly() && series.deadlineMs(date) > nowMs) {
+      correction.setEndTime(PostMapping.time(series.deadlineMs(date)));
+    }
+    for (Option option : date.options()) {
+      correction
+          .addOptionsBuilder()
+          .setPosition(correction.getOptionsCount() - 1)
+          .setText(option.text())
+          .setPlaces(option.places());
+    }
+    return correction.setText(date.text()).setEvent(SheetMapping.encode(event.build())).build();
+  }
+
+  private boolean hasBegun(Occurrence date) {
+    return series.millis(date.start()) <= nowMs;
+  }
+
+  private Instant startOf(Occurrence date) {
+    return Instant.ofEpochMilli(series.millis(date.start()));
+  }
+
+  /** Lets a refusal name the date, by its start before the change. */
+  private void onDate(int number, Runnable work) {
+    try {
+      work.run();
+    } catch (ApiError e) {
+      Occurrence date = before.dates().get(number);
+      throw e.about(date.start(), startOf(date));
+    }
+  }
+
+  List<Effect> effects() {
+    return effects;
+  }
+
+  /** Returns the edits of the posted dates. */
+  List<Command> edits() {
+    return edits;
+  }
+
+  /** Returns the next version of the record; empty if the request changes nothing. */
+  Optional<PlannedSeries> next() {
+    boolean resumes = request.getResume() && series.isStopped();
+    if (!resumes && after.equals(before.dates()) && lastDay.equals(series.lastDay())) {
+      return Optional.empty();
+    }
+    PlannedSeries next =
+        series
+            .withPlan(
+                Maps.filterKeys(after, it -> !before.posts().containsKey(it)).values(), lastDay)
+            .with(it -> it.setStoppedMs(resumes ? 0 : it.getStoppedMs()));
+    return Optional.of(next.revising(series, user.name(), nowMs));
   }
 }

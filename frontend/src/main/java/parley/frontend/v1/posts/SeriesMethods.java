@@ -1,13 +1,16 @@
 package parley.frontend.v1.posts;
 
 import com.google.protobuf.ByteString;
-import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
+import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoField;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Locale;
+import java.util.Optional;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
@@ -15,38 +18,42 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Verdict;
-import parley.frontend.v1.pages.PollMapping;
-import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.SheetMapping;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.PlannedSeries;
 import parley.frontend.v1.steps.RequestIds;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.writing.Draft;
 import parley.frontend.v1.writing.DraftRules;
+import parley.frontend.v1.writing.PostChange;
 import parley.frontend.v1.writing.PostPipeline;
 import parley.frontend.v1.writing.PostingRights;
 import parley.log.Command;
-import parley.log.GroupRef;
-import parley.log.More;
+import parley.log.EntryCodec;
+import parley.log.GroupRole;
 import parley.log.Outcome;
 import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.SeriesRecords;
 import parley.log.TokenScope;
-import parley.proto.records.StoredSeries;
+import parley.log.WriteRule;
 import parley.proto.store.Sheet;
+import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
-import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.CreateSeriesRequest;
 import parley.proto.v1.EndSeriesRequest;
 import parley.proto.v1.EndSeriesResponse;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetSeriesRequest;
-import parley.proto.v1.NewSheet;
+import parley.proto.v1.ListSeriesRequest;
+import parley.proto.v1.ListSeriesResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.Series;
@@ -68,6 +75,12 @@ public record SeriesMethods(PersonalRulesCache personal) {
               .seesGroups()
               .needs(TokenScope.READ_STATUSES),
           Rpc.of(
+                  ParleyGrpc.getListSeriesMethod(),
+                  "GET /v1/users/{user}/series",
+                  SeriesMethods::list)
+              .seesGroups()
+              .needs(TokenScope.READ_STATUSES),
+          Rpc.of(
                   ParleyGrpc.getUpdateSeriesMethod(),
                   "PATCH /v1/users/{user}/series/{id}",
                   SeriesMethods::update)
@@ -80,15 +93,22 @@ public record SeriesMethods(PersonalRulesCache personal) {
               .seesGroups()
               .needs(TokenScope.WRITE_STATUSES, TokenScope.READ_STATUSES));
 
-  private static final int DAYS_AHEAD = 6;
-  private static final int DAYS_AHEAD_MAX = 28;
-  private static final int DAYS_MAX = 366;
+  /** The most series of an author or a group whose last day is to come. */
+  private static final int RUNNING_MAX = 20;
 
   /** The room that a record keeps for the indexes of its posts, and for the managers' names. */
   private static final int RESERVED_BYTES = 2_500;
 
+  /** Takes only years of four digits. */
+  private static final DateTimeFormatter DAY =
+      new DateTimeFormatterBuilder()
+          .appendValue(ChronoField.YEAR, 4)
+          .appendPattern("-MM-dd")
+          .toFormatter(Locale.ROOT)
+          .withResolverStyle(ResolverStyle.STRICT);
+
   private Series create(Call call, CreateSeriesRequest request) {
-    Draft draft = DraftRules.validate(call.rules(), draft(request));
+    Draft draft = DraftRules.validate(call.rules(), NewSeries.draft(request));
     call.rules().checkAsked("group", request.getGroup());
     call.sync();
     call.requireOwnToken(draft.user(), "use sign-up sheets");
@@ -97,27 +117,30 @@ public record SeriesMethods(PersonalRulesCache personal) {
         SeriesRecords.key(
             to.group().id(),
             Long.hashCode(RequestIds.writer(draft.author() + " " + draft.key().writer())));
+    ApiError tooMany =
+        new ApiError(
+            ErrorReason.LIMIT_REACHED,
+            "a member and a group can each have at most {limit} series: end one first",
+            RUNNING_MAX);
     while (true) {
-      List<PlannedSeries> others =
-          PlannedSeries.read(call, SheetRequest.newBuilder().setGroup(to.group().id()));
-      for (PlannedSeries other : others) {
-        if (other.key() == key) {
-          return encode(call, other);
+      List<PlannedSeries> own =
+          PlannedSeries.of(draft.author(), call.records(draft.author(), RecordKind.SERIES));
+      for (PlannedSeries other : own) {
+        if (other.stored().getKey() == key) {
+          return SeriesDates.read(call, other).encode(call).build();
         }
       }
-      PlannedSeries series = plan(call, request, draft, to.group(), key);
+      Preferences defaults = call.ask(personal.of(draft.author())).defaults();
+      PlannedSeries series =
+          NewSeries.plan(call, request, PostPipeline.assemble(draft, defaults, 0), to.group(), key);
       Outcome right = PostingRights.predict(call, draft.author(), to, false);
       if (right != Outcome.DONE) {
-        Command post = series.post(series.date(0), 0);
+        Command post = series.post(series.planned(0), 0);
         throw PostingRights.refusal(
             "", new CommandResult(call.caller(), to, post, new Verdict.Decided(right), 0));
       }
-      ApiError tooMany =
-          new ApiError(
-              ErrorReason.LIMIT_REACHED,
-              "a member and a group can each have at most {limit} series: end one first",
-              SeriesRecords.PER_GROUP_MAX);
-      if (others.size() >= SeriesRecords.PER_GROUP_MAX) {
+      var inGroup = SheetRequest.newBuilder().setGroup(to.group().id());
+      if (isFull(call, own) || isFull(call, PlannedSeries.read(call, inGroup))) {
         throw tooMany;
       }
       checkSize(call, series);
@@ -125,114 +148,43 @@ public record SeriesMethods(PersonalRulesCache personal) {
       if (call.submit(PostPipeline.write(series.put()))
           .failWith(tooMany, Outcome.TOO_MANY)
           .checkOrConflict()) {
-        return encode(call, series);
+        return SeriesDates.read(call, series).encode(call).build();
       }
       call.sync();
     }
   }
 
-  private static Draft draft(CreateSeriesRequest request) {
-    CreatePostRequest.Builder post = request.getPost().toBuilder();
-    if (post.getPicturesCount() + post.getDocumentsCount() > 0
-        || post.getReplyTo() != 0
-        || post.getQuoteOf() != 0
-        || post.getAnnounce()) {
-      throw new InvalidInput(
-          "post", "a series has no files, and is no reply, quote or announcement: leave that out");
-    }
-    if (SheetMapping.decode(post.getPoll().getSheet().getEvent()).getTimeZone().isEmpty()) {
-      throw PollMapping.invalid(
-          "poll.sheet.event", "a series needs a sign-up with a start time and a known time zone");
-    }
-    post.getPollBuilder().setDurationSeconds((int) Poll.DURATION_MIN.toSeconds());
-    return Draft.of(post.build(), request.getGroup(), false);
-  }
-
-  private PlannedSeries plan(
-      Call call, CreateSeriesRequest request, Draft draft, GroupRef group, long key) {
+  private static boolean isFull(Call call, List<PlannedSeries> all) {
     long nowMs = call.services().time().nowMs();
-    Preferences defaults = call.ask(personal.of(draft.author())).defaults();
-    More more = More.decode(PostPipeline.assemble(draft, defaults, 0).more());
-    Poll poll = more.poll().orElseThrow();
-    Sheet sheet = poll.sheet().orElseThrow();
-    Sheet.Event event = sheet.getEvent();
-    if (event.getStartMs() <= nowMs) {
-      throw PollMapping.invalid("poll.sheet.event.start_time", "a series must start in the future");
-    }
-    int daysAhead = request.getDaysAhead() == 0 ? DAYS_AHEAD : request.getDaysAhead();
-    if (daysAhead < 1 || daysAhead > DAYS_AHEAD_MAX) {
-      throw new InvalidInput(
-          "days_ahead",
-          "a date can't be posted %d days ahead: use 1 to %d".formatted(daysAhead, DAYS_AHEAD_MAX));
-    }
-    NewSheet wanted = request.getPost().getPoll().getSheet();
-    long leadMs =
-        wanted.hasEndTime() ? event.getStartMs() - SheetMapping.millis(wanted.getEndTime()) : 0;
-    if (leadMs < 0 || leadMs >= TimeUnit.DAYS.toMillis(daysAhead)) {
-      throw PollMapping.invalid(
-          "poll.sheet.end_time",
-          "the answers must end before the event, and after it is posted {} days ahead",
-          daysAhead);
-    }
-    var fields =
-        StoredSeries.Fields.newBuilder()
-            .setText(draft.text())
-            .setLocation(event.getLocation())
-            .setDurationMinutes(
-                SeriesChange.checkDuration(
-                    event.getEndMs() == 0
-                        ? 0
-                        : TimeUnit.MILLISECONDS.toMinutes(event.getEndMs() - event.getStartMs())))
-            .setOptions(
-                StoredSeries.Options.newBuilder()
-                    .addAllTexts(poll.options())
-                    .addAllPlaces(sheet.getPlacesList()));
-    // The changes have these texts, so that a later one erases them.
-    Poll bare =
-        poll.withOptions(List.of("-"), List.of(0))
-            .withEvent(event.toBuilder().clearLocation().build());
-    StoredSeries value =
-        SeriesRecords.to(group)
-            .setMore(more.withPoll(bare).encode())
-            .setHost(call.unary().host())
-            .setEveryWeeks(request.getEveryWeeks())
-            .setCount(count(request, event))
-            .setDaysAhead(daysAhead)
-            .setLeadMinutes((int) TimeUnit.MILLISECONDS.toMinutes(leadMs))
-            .addChanges(StoredSeries.Change.newBuilder().setFollowing(true).setFields(fields))
-            .setCreatedMs(nowMs)
-            .setChangedMs(nowMs)
-            .build();
-    return new PlannedSeries(draft.author(), key, Command.RecordWrite.NEW, value, true);
+    return all.stream().filter(it -> !it.value().getDeleted() && it.overMs() > nowMs).count()
+        >= RUNNING_MAX;
   }
 
-  private static int count(CreateSeriesRequest request, Sheet.Event event) {
-    if (request.getEveryWeeks() != 1 && request.getEveryWeeks() != 2) {
+  /** Parses a last day, which lies at least this many days after the first. */
+  static LocalDate lastDay(String text, LocalDate first, int daysMin) {
+    LocalDate day = day("last_day", text);
+    LocalDate latest = first.plusDays(PlannedSeries.DAYS_MAX);
+    if (day.isBefore(first.plusDays(daysMin)) || day.isAfter(latest) || first.getYear() >= 9_998) {
       throw new InvalidInput(
-          "every_weeks",
-          "a series can't repeat every %d weeks: use 1 or 2".formatted(request.getEveryWeeks()));
+          "last_day",
+          "the last day %s doesn't fit: choose one from %s to %s"
+              .formatted(day, first.plusDays(daysMin), latest));
     }
-    LocalDate first =
-        LocalDate.ofInstant(
-            Instant.ofEpochMilli(event.getStartMs()), ZoneId.of(event.getTimeZone()));
-    InvalidInput wrong =
-        new InvalidInput(
-            "last_day",
-            "the last day %s doesn't fit: choose one from %s to %s"
-                .formatted(ApiError.quote(request.getLastDay()), first, first.plusDays(DAYS_MAX)));
+    return day;
+  }
+
+  static LocalDate day(String field, String text) {
     try {
-      long days = ChronoUnit.DAYS.between(first, LocalDate.parse(request.getLastDay()));
-      if (days < 0 || days > DAYS_MAX || first.getYear() >= 9_998) {
-        throw wrong;
-      }
-      return (int) days / (7 * request.getEveryWeeks()) + 1;
+      return LocalDate.parse(text, DAY);
     } catch (DateTimeParseException e) {
-      throw wrong;
+      throw new InvalidInput(
+          field, "%s is no day: write one like 2027-06-30".formatted(ApiError.quote(text)));
     }
   }
 
-  /** The timer could not go on if its writes did not fit. */
+  /** Fails unless the log takes this version, and all later ones that the timer writes. */
   private static void checkSize(Call call, PlannedSeries series) {
+    call.requireFormat(EntryCodec.TRANSACTION_FORMAT);
     int bytes = series.with(it -> it.clearPosts()).value().getSerializedSize() + RESERVED_BYTES;
     if (bytes > RecordKind.SERIES.valueBytesMax()) {
       throw new InvalidInput(
@@ -243,99 +195,156 @@ public record SeriesMethods(PersonalRulesCache personal) {
           bytes,
           RecordKind.SERIES.valueBytesMax());
     }
+    ByteString largest = ByteString.copyFrom(new byte[bytes]);
     call.checkSize(
-        Write.of(
-                RecordKind.SERIES.put(
-                    series.author(),
-                    series.key(),
-                    ByteString.copyFrom(new byte[bytes]),
-                    Long.MAX_VALUE))
+        Write.of(RecordKind.SERIES.put(series.stored().getAuthor(), -1, largest, Long.MAX_VALUE))
             .sizedBy("text"));
   }
 
   private Series get(Call call, GetSeriesRequest request) {
-    return encode(call, find(call, call.user("user", request.getUser()), request.getId()));
+    return current(call, call.user("user", request.getUser()), request.getId()).build();
   }
 
-  /** Corrects the posts first, so that a refusal there leaves the later dates as they are. */
+  /** Reads a series with its coming dates, after all acknowledged writes. */
+  static Series.Builder current(Call call, NamedUser user, long id) {
+    return SeriesDates.read(call, SeriesDates.find(call, user, id)).encode(call);
+  }
+
+  private ListSeriesResponse list(Call call, ListSeriesRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    call.rules().checkAskedIfAny("group", request.getGroup());
+    var which =
+        SheetRequest.newBuilder()
+            .setPart(SheetRequest.Part.SERIES)
+            .setFrom(SheetMethods.position(request.getPageToken()))
+            .setLimit(Math.min(PageSize.of(request.getPageSize()), PlannedSeries.READ_MAX));
+    call.sync();
+    call.requireOwnToken(user, "use sign-up sheets");
+    if (!request.getGroup().isEmpty()) {
+      which.setGroup(GroupAccess.find(call, user.name(), request.getGroup()).ref().id());
+    }
+    SheetReply page = call.ask(Lookup.sheets(which));
+    var response =
+        ListSeriesResponse.newBuilder()
+            .setNextPageToken(page.getNext() == 0 ? "" : Long.toString(page.getNext()));
+    PlannedSeries.in(page).forEach(it -> response.addSeries(SeriesDates.describe(it)));
+    return response.build();
+  }
+
   private Series update(Call call, UpdateSeriesRequest request) {
     NamedUser user = call.user("user", request.getUser());
+    InputRules.checkCount(
+        "options", request.getOptionsCount(), Poll.SHEET_OPTIONS_MAX, "options", "per sign-up");
+    if (request.hasSkipped() && !request.hasNumber()) {
+      throw new InvalidInput("number", "'skipped' needs the number of its date, even if that is 0");
+    }
     while (true) {
-      PlannedSeries before = findOrganized(call, user, request.getId());
+      PlannedSeries series = findOrganized(call, user, request.getId());
+      if (request.hasText()) {
+        SheetCorrection.checkText(
+            call,
+            user.name().equals(series.stored().getAuthor()),
+            SheetMapping.withoutNotice(request.getText(), series.more()),
+            series.more());
+      }
+      if (request.getResume() && series.isStopped()) {
+        requireAuthorCanPost(call, series);
+      }
+      SeriesDates before = SeriesDates.read(call, series);
       SeriesChange change = new SeriesChange(call, user, before, request);
-      PlannedSeries after = change.apply();
-      checkSize(call, after);
-      change.correctPosts(after);
-      if (after.equals(before) || maybeWrite(call, user, after.put())) {
-        return encode(call, after);
+      Optional<PlannedSeries> next = change.next();
+      if (next.isPresent()
+          && request.hasReplaces()
+          && request.getReplaces() != series.value().getRevision()) {
+        throw conflict();
+      }
+      next.ifPresent(it -> checkSize(call, it));
+      if (next.isEmpty() || request.getValidateOnly()) {
+        return before.encode(call).addAllEffects(change.effects()).build();
+      } else if (maybeWrite(call, user, next.get(), change.edits())) {
+        return current(call, user, request.getId()).addAllEffects(change.effects()).build();
       }
     }
+  }
+
+  static ApiError conflict() {
+    return new ApiError(
+        ErrorReason.EDIT_CONFLICT,
+        "the series has changed in the meantime: read it again, and retry");
+  }
+
+  private static void requireAuthorCanPost(Call call, PlannedSeries series) {
+    String author = series.stored().getAuthor();
+    boolean isReserved =
+        call.ask(Queries.group(series.group().id()))
+            .filter(it -> it.reply().getManagersOnly())
+            .isPresent();
+    if (call.account(author).filter(it -> it.standing().isMember()).isEmpty()
+        || call.ask(Queries.members(series.group(), List.of(author))).stream()
+            .map(it -> WriteRule.inGroup(GroupRole.of(it.getRoleValue()), isReserved, false, false))
+            .noneMatch(Outcome.DONE::equals)) {
+      throw new ApiError(
+          ErrorReason.AUTHOR_CANNOT_POST,
+          "'{name}' still can't post in the group: give her that right first, or end the series",
+          author);
+    }
+  }
+
+  /**
+   * Sends a correction of any sheet. If that moves a date past the last day of its series, the last
+   * day moves along. Returns false if the tally is outdated.
+   */
+  static boolean maybeCorrect(Call call, NamedUser user, Tally tally, PostChange change) {
+    if (tally.sheet().hasSeries()
+        && change instanceof PostChange.Edit edit
+        && call.services().writer().hasFormat(EntryCodec.TRANSACTION_FORMAT)) {
+      Sheet sheet = edit.more().poll().flatMap(Poll::sheet).orElseThrow();
+      LocalDate day = LocalDate.ofEpochDay(SeriesRecords.dayOf(sheet.getEvent()));
+      Optional<PlannedSeries> longer =
+          PlannedSeries.find(call, sheet.getSeries().getId())
+              .filter(it -> day.isAfter(it.lastDay()))
+              .map(it -> it.withPlan(it.planned().toList(), day));
+      if (longer.isPresent()) {
+        return maybeWrite(call, user, longer.get(), tally.write(call, user, change).commands());
+      }
+    }
+    return tally.maybeChange(call, user, change);
   }
 
   private EndSeriesResponse end(Call call, EndSeriesRequest request) {
     NamedUser user = call.user("user", request.getUser());
     while (true) {
-      if (maybeWrite(call, user, findOrganized(call, user, request.getId()).drop())) {
+      PlannedSeries series = findOrganized(call, user, request.getId());
+      PlannedSeries deleted =
+          series
+              .withPlan(series.planned().toList(), series.lastDay())
+              .with(it -> it.setDeleted(true))
+              .revising(series, user.name(), call.services().time().nowMs());
+      if (maybeWrite(call, user, deleted, List.of())) {
         return EndSeriesResponse.getDefaultInstance();
       }
     }
   }
 
-  /** The record is the author's, so a host writes it for a manager. */
-  private static boolean maybeWrite(Call call, NamedUser user, Command command) {
-    Write write = Write.of(command).sizedBy("text");
-    return call.submit(user.name().equals(command.user()) ? write : write.by(Principal.OPERATOR))
-        .checkOrConflict(Outcome.INVALID_USER);
+  /**
+   * Writes a record and the edits of its posts in one transaction. Returns false if any of them has
+   * changed since it was read. They are the author's, so a host writes them for a manager.
+   */
+  private static boolean maybeWrite(
+      Call call, NamedUser user, PlannedSeries series, List<? extends Command> edits) {
+    List<Command> commands = new ArrayList<>(edits);
+    commands.add(series.put());
+    Write write = Write.of(commands).in(series.group()).sizedBy("text").together();
+    boolean isAuthor = user.name().equals(series.stored().getAuthor());
+    return call.submit(isAuthor ? write : write.by(Principal.OPERATOR))
+        .checkOrConflict(Outcome.INVALID_USER, Outcome.NO_SUCH_POST);
   }
 
   private static PlannedSeries findOrganized(Call call, NamedUser user, long id) {
-    PlannedSeries series = find(call, user, id);
-    if (!series.organizes()) {
+    PlannedSeries series = SeriesDates.find(call, user, id);
+    if (!series.stored().getOrganizes()) {
       throw SheetMethods.authorOnly("change the series");
     }
     return series;
-  }
-
-  private static PlannedSeries find(Call call, NamedUser user, long id) {
-    InputRules.checkIndex("id", id);
-    call.sync();
-    call.requireOwnToken(user, "use sign-up sheets");
-    return PlannedSeries.read(
-            call, SheetRequest.newBuilder().setIndex(id).setGroup(SeriesRecords.groupOf(id)))
-        .stream()
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new ApiError(
-                        ErrorReason.SERIES_NOT_FOUND,
-                        "there is no series {} in your groups: it may have ended",
-                        id)
-                    .at("id"));
-  }
-
-  private static Series encode(Call call, PlannedSeries series) {
-    Series.Builder encoded =
-        Series.newBuilder()
-            .setId(series.key())
-            .setAuthor(series.author())
-            .setGroup(series.group().name())
-            .setEveryWeeks(series.value().getEveryWeeks())
-            .setDaysAhead(series.value().getDaysAhead())
-            .setRevision(series.value().getRevision())
-            .setStopped(series.isStopped())
-            .setOrganizes(series.organizes());
-    for (PlannedSeries.Date date : series.datesAfter(call.services().time().nowMs())) {
-      var poll = PollMapping.encode(date.poll(), "");
-      encoded
-          .addDatesBuilder()
-          .setNumber(date.number())
-          .setText(date.text())
-          .setEvent(poll.getSheet().getEvent())
-          .addAllOptions(poll.getOptionsList())
-          .setSkipped(date.skipped())
-          .setPublishTime(PostMapping.time(date.publishMs()))
-          .setIndex(series.postOf(date.number()).orElse(0L));
-    }
-    return encoded.build();
   }
 }

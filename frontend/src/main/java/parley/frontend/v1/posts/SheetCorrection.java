@@ -50,6 +50,16 @@ final class SheetCorrection {
     return Change.newBuilder().setKind(rewords ? Kind.TEXT_REWORDED : Kind.POST_EDITED);
   }
 
+  /** Lets the change also store which option is which in the sheet's series. */
+  SheetCorrection identifying(List<Integer> optionIds) {
+    poll =
+        poll.with(
+            it ->
+                it.setSeries(
+                    it.getSeries().toBuilder().clearOptionIds().addAllOptionIds(optionIds)));
+    return this;
+  }
+
   /** Returns the change to send; empty if the sheet already is as the request wants it. */
   Optional<PostChange> apply(UpdateSheetRequest request) {
     More more = More.decode(tally.content().more());
@@ -122,18 +132,29 @@ final class SheetCorrection {
     if (wanted.equals(text)) {
       return;
     }
-    if (!organizer.equals(tally.post().author())) {
-      throw new ApiError(
-          ErrorReason.SHEET_AUTHOR_ONLY, "only the author of the sign-up can change its text");
-    }
-    call.rules().checkPost("", wanted, more.warning());
-    DraftRules.checkNotEmpty(wanted, more, "write something, or cancel the sign-up");
+    checkText(call, organizer.equals(tally.post().author()), wanted, more);
     changes.add(ofText(!EditMethod.keeps(text, wanted)));
     text = wanted;
   }
 
-  private void move(Sheet.Event event) {
+  /** Validates an organizer's new text for a sheet. */
+  static void checkText(Call call, boolean isAuthor, String text, More more) {
+    if (!isAuthor) {
+      throw new ApiError(
+          ErrorReason.SHEET_AUTHOR_ONLY, "only the author of the sign-up can change its text");
+    }
+    call.rules().checkPost("", text, more.warning());
+    DraftRules.checkNotEmpty(text, more, "write something, or cancel the sign-up");
+  }
+
+  private void move(Sheet.Event wanted) {
     Sheet.Event old = before.getEvent();
+    if (before.hasSeries() && wanted.getStartMs() == 0 && old.getStartMs() != 0) {
+      throw PollMapping.invalid("event.start_time", "a date of a series needs a start");
+    }
+    // The zone of its series decides who is away on a date.
+    Sheet.Event event =
+        before.hasSeries() ? wanted.toBuilder().setTimeZone(old.getTimeZone()).build() : wanted;
     if (!event.toBuilder().setLocation(old.getLocation()).build().equals(old)) {
       add(Kind.TIME).setOldEvent(old.toBuilder().clearLocation());
     }

@@ -11,7 +11,6 @@ import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.v1.pages.PageSize;
-import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.SheetMapping;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -21,7 +20,6 @@ import parley.frontend.v1.writing.PostChange;
 import parley.log.Precondition;
 import parley.log.TokenScope;
 import parley.proto.store.Expected;
-import parley.proto.store.SheetClaim;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
 import parley.proto.v1.AnswerSheetRequest;
@@ -136,16 +134,21 @@ public record SheetMethods(RandomGenerator random) {
         "your answer has changed in the meantime: read the sheet again before you replace it");
   }
 
+  /** Returns the number in a page token; 0 for the first page. */
+  static long position(String token) {
+    return Optional.ofNullable(Longs.tryParse("0" + token))
+        .orElseThrow(
+            () ->
+                new InvalidInput(
+                    "page_token",
+                    "the page_token %s is not valid: use one from a response"
+                        .formatted(ApiError.quote(token))));
+  }
+
   private ListSheetAnswersResponse list(Call call, ListSheetAnswersRequest request) {
     NamedUser user = call.user("user", request.getUser());
     int size = PageSize.of(request.getPageSize());
-    Long from = Longs.tryParse("0" + request.getPageToken());
-    if (from == null) {
-      throw new InvalidInput(
-          "page_token",
-          "the page_token %s is not valid: use one from a response"
-              .formatted(ApiError.quote(request.getPageToken())));
-    }
+    long from = position(request.getPageToken());
     Tally tally = read(call, user, request.getIndex());
     long post = tally.post().index();
     var sheet = tally.encode(call, user.name()).getSheet();
@@ -157,20 +160,7 @@ public record SheetMethods(RandomGenerator random) {
     var response =
         ListSheetAnswersResponse.newBuilder()
             .setNextPageToken(page.getNext() == 0 ? "" : Long.toString(page.getNext()));
-    for (SheetReply.Row row : page.getRowsList()) {
-      List<SheetClaim> claims = row.getClaimsList();
-      var answer =
-          response
-              .addAnswersBuilder()
-              .setUser(row.getUser())
-              .setDisplayName(row.getDisplayName())
-              .addAllChoices(row.getChoicesList())
-              .setIndex(row.getIndex())
-              .addAllPeople(SheetMapping.people(claims))
-              .setOutdated(
-                  SheetMapping.isOutdated(sheet, row.getRevision(), SheetMapping.options(claims)));
-      PostMapping.timeIfAny(row.getTimeMs()).ifPresent(answer::setTime);
-    }
+    page.getRowsList().forEach(row -> response.addAnswers(SheetMapping.encode(row, sheet)));
     return response.build();
   }
 
@@ -186,7 +176,7 @@ public record SheetMethods(RandomGenerator random) {
     while (true) {
       Tally tally = readOrganized(call, user, request.getIndex(), "change it");
       Optional<PostChange> change = new SheetCorrection(call, user.name(), tally).apply(request);
-      if (change.isEmpty() || tally.maybeChange(call, user, change.get())) {
+      if (change.isEmpty() || SeriesMethods.maybeCorrect(call, user, tally, change.get())) {
         return Tally.current(call, tally.post().index(), user.name());
       }
     }

@@ -1,6 +1,9 @@
 package parley.frontend.v1.posts;
 
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Write;
@@ -19,11 +22,15 @@ import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Poll;
 import parley.proto.store.PollResults;
+import parley.proto.store.Sheet;
 import parley.proto.v1.ErrorReason;
 
 /** A poll or a sign-up sheet as its caller reads it, with all votes up to {@code checkedIndex}. */
 record Tally(
     PostPlace post, Command.Post content, Poll poll, PollResults results, long checkedIndex) {
+  /** This many posts of any length fit into one answer of a replica. */
+  private static final int POSTS_AT_ONCE = 50;
+
   /** The index may be that of a boost. */
   static Tally read(Call call, long index) {
     ApiError noPoll = CallError.nothingAt(ErrorReason.POLL_NOT_FOUND, "poll", index);
@@ -37,10 +44,35 @@ record Tally(
     if (!(found.commands().get(index) instanceof Command.Post post)) {
       return read(call, place.index());
     }
+    return of(found, index, post, asOf).orElseThrow(() -> noPoll);
+  }
+
+  /** Reads those of these indexes at which the caller finds a poll. */
+  static List<Tally> readAll(Call call, List<Long> indexes) {
+    List<Tally> all = new ArrayList<>();
+    for (List<Long> some : Lists.partition(indexes, POSTS_AT_ONCE)) {
+      long asOf = call.asOf();
+      Lookup lookup = new Lookup().commands(some);
+      some.forEach(lookup::poll);
+      Lookup.Found found = call.ask(lookup);
+      for (long index : some) {
+        if (found.commands().get(index) instanceof Command.Post post) {
+          of(found, index, post, asOf).ifPresent(all::add);
+        }
+      }
+    }
+    return all;
+  }
+
+  private static Optional<Tally> of(Lookup.Found found, long index, Command.Post post, long asOf) {
+    PollResults results = found.reply().getPollsMap().get(index);
     return Poll.in(post)
-        .filter(poll -> found.reply().getPollsMap().containsKey(index))
-        .map(poll -> new Tally(place, post, poll, found.reply().getPollsMap().get(index), asOf))
-        .orElseThrow(() -> noPoll);
+        .filter(poll -> results != null)
+        .map(poll -> new Tally(found.post(index), post, poll, results, asOf));
+  }
+
+  Sheet sheet() {
+    return poll.sheet().orElseThrow();
   }
 
   /** Reads the results after all acknowledged writes. */
@@ -59,8 +91,16 @@ record Tally(
 
   /** Changes the post. Returns false if this tally is outdated. */
   boolean maybeChange(Call call, NamedUser user, PostChange change) {
-    PublishedPost found = new PublishedPost(post.index(), content, post.group(), checkedIndex);
-    return PostPipeline.change(call, user.name(), found, change).isPresent();
+    return PostPipeline.change(call, user.name(), published(), change).isPresent();
+  }
+
+  /** Returns the write for a change, or throws if the user may not make it. */
+  Write write(Call call, NamedUser user, PostChange change) {
+    return PostPipeline.permitted(call, user.name(), published(), change);
+  }
+
+  private PublishedPost published() {
+    return new PublishedPost(post.index(), content, post.group(), checkedIndex);
   }
 
   ApiError ended() {

@@ -21,6 +21,7 @@ import parley.frontend.v1.pages.SheetMapping;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Occurrence;
 import parley.frontend.v1.steps.PlannedSeries;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.TokenScope;
@@ -143,11 +144,13 @@ public record UpcomingMethod() {
     posts.addAll(sheets.getClosedList());
     List<Entry> planned = new ArrayList<>();
     for (PlannedSeries one : series) {
-      for (PlannedSeries.Date date : one.datesAfter(nowMs)) {
-        one.postOf(date.number())
-            .filter(index -> index != 0)
-            .ifPresentOrElse(posts::add, () -> planned(one, date, request).ifPresent(planned::add));
-      }
+      one.planned()
+          .filter(date -> !date.cutOff() && one.millis(date.start()) > nowMs)
+          .forEach(date -> planned(one, date, request).ifPresent(planned::add));
+      one.value().getPostsMap().values().stream()
+          .filter(index -> index != 0)
+          .max(Long::compare)
+          .ifPresent(posts::add);
     }
     List<Entry> entries = posted(call, List.copyOf(posts), request);
     Set<SeriesDate> posted = entries.stream().map(Entry::getSeries).collect(Collectors.toSet());
@@ -165,7 +168,6 @@ public record UpcomingMethod() {
         .setIncomplete(
             sheets.getIndexesCount() == limit
                 || sheets.getClosedCount() == limit
-                || series.size() == PlannedSeries.READ_MAX
                 || planned.size() > SHEETS_MAX)
         .build();
   }
@@ -220,17 +222,18 @@ public record UpcomingMethod() {
 
   /** Only organizers see the dates of a stopped series, so that they can resume or end it. */
   private static Optional<Entry> planned(
-      PlannedSeries series, PlannedSeries.Date date, ListUpcomingRequest request) {
+      PlannedSeries series, Occurrence date, ListUpcomingRequest request) {
     Entry.Builder entry =
         describe(PostMapping.encode(new LoggedPost(0, series.post(date, 0), series.group())))
             .setCreateTime(PostMapping.time(series.value().getCreatedMs()))
             .setUpdateTime(PostMapping.time(series.value().getChangedMs()))
             .setRevision(series.value().getRevision())
             .setCancelled(date.skipped())
-            .setOrganizes(series.organizes());
+            .setOrganizes(series.stored().getOrganizes());
     return series.isStopped()
-        ? Optional.of(entry.build()).filter(any -> series.organizes() && !request.getForCalendar())
-        : Optional.of(entry.setPublishTime(PostMapping.time(date.publishMs())).build());
+        ? Optional.of(entry.build())
+            .filter(any -> series.stored().getOrganizes() && !request.getForCalendar())
+        : Optional.of(entry.setPublishTime(PostMapping.time(series.publishMs(date))).build());
   }
 
   /** Returns the part of a sheet's entry that is the same for all readers, at any time. */

@@ -8,9 +8,9 @@ import parley.frontend.call.Write;
 import parley.frontend.error.Requester;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.StoredValues;
 import parley.log.Command;
 import parley.log.RecordKind;
+import parley.log.StoredValues;
 import parley.proto.records.DelayedPushes;
 
 /**

@@ -1,13 +1,15 @@
 package parley.frontend.v1.scheduled;
 
-import com.google.common.collect.Maps;
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import parley.frontend.background.HostSteps;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.Principal;
@@ -17,12 +19,16 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ResentPosts;
+import parley.frontend.v1.steps.Occurrence;
 import parley.frontend.v1.steps.PlannedSeries;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.RecordKind;
-import parley.log.SeriesRecords;
-import parley.proto.store.RecordsReply;
+import parley.log.SheetCommands.SheetWork;
+import parley.proto.records.StoredSeries;
+import parley.proto.store.GroupMembersReply;
+import parley.proto.store.SheetAction;
 
 /**
  * Posts the due dates of one author's series. Each appears once, whichever step a failover
@@ -37,8 +43,16 @@ import parley.proto.store.RecordsReply;
  *
  * <p>A scheduled post cannot serve here, because it consumes its record. A date that has begun is
  * never posted, and the author's rights are checked when a date is due.
+ *
+ * <p>It also tells the members of changed dates, and drops a series that is deleted or long over.
  */
 record SeriesTask(String author, ClockTrust clock) implements TimedTask {
+  /** How long organizers can still read a season's table, or extend it. */
+  private static final long KEPT_MS = TimeUnit.DAYS.toMillis(90);
+
+  /** The most members whom one transaction tells. */
+  private static final int TOLD_MAX = 10 * Command.Step.TOLD_MAX;
+
   /** Finds all authors who have a series. */
   record Scan(ClockTrust clock) implements TimedTask {
     @Override
@@ -53,14 +67,8 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
   @Override
   public Map<TimedTask, Long> run(HostSteps host) {
     Map<TimedTask, Long> next = new HashMap<>();
-    for (RecordsReply.Record stored : host.records(author, RecordKind.SERIES)) {
-      SeriesRecords.decode(stored.getValue())
-          .flatMap(
-              value ->
-                  step(
-                      host,
-                      new PlannedSeries(author, stored.getKey(), stored.getIndex(), value, true)))
-          .ifPresent(dueMs -> next.merge(this, dueMs, Math::min));
+    for (PlannedSeries series : PlannedSeries.of(author, host.records(author, RecordKind.SERIES))) {
+      step(host, series).ifPresent(dueMs -> next.merge(this, dueMs, Math::min));
     }
     return next;
   }
@@ -68,33 +76,34 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
   /** Returns when to look again; empty after a write. */
   private Optional<Long> step(HostSteps host, PlannedSeries series) {
     long nowMs = host.nowMs();
-    Optional<Integer> claimed =
-        Maps.filterValues(series.value().getPostsMap(), index -> index == 0).keySet().stream()
-            .findFirst();
+    Optional<Occurrence> claimed =
+        series.planned().filter(it -> series.postOf(it.number()).isPresent()).findFirst();
     // A date that an outage has passed over needs no write, so a wrong clock loses none.
-    List<PlannedSeries.Date> coming = series.datesAfter(nowMs);
-    Optional<PlannedSeries.Date> next =
-        coming.stream()
-            .filter(
-                it -> !series.isStopped() && !it.skipped() && series.postOf(it.number()).isEmpty())
-            .min(Comparator.comparingLong(PlannedSeries.Date::publishMs));
-    if (claimed.isPresent()) {
+    Optional<Occurrence> next =
+        series
+            .planned()
+            .filter(it -> it.isOn() && !series.isStopped() && series.millis(it.start()) > nowMs)
+            .min(Comparator.comparing(Occurrence::start));
+    if (claimed.isPresent() && !series.value().getDeleted()) {
       write(host, publish(host, series, claimed.get()).put());
-    } else if (next.isPresent() && next.get().publishMs() <= nowMs) {
+    } else if (series.value().hasTelling()) {
+      tell(host, series, TOLD_MAX);
+    } else if (series.value().getDeleted()) {
+      drop(host, series);
+    } else if (next.isPresent() && series.publishMs(next.get()) <= nowMs) {
       write(host, series.with(it -> it.putPosts(next.get().number(), 0)).put());
-    } else if (!coming.isEmpty()) {
-      return Optional.of(
-          next.map(PlannedSeries.Date::publishMs).orElse(coming.get(0).event().getStartMs()));
+    } else if (nowMs < series.overMs() + KEPT_MS) {
+      return Optional.of(next.map(series::publishMs).orElse(series.overMs() + KEPT_MS));
     } else if (clock.remainingMs() > 0) {
       return Optional.of(nowMs + clock.remainingMs());
     } else {
-      write(host, series.drop());
+      drop(host, series);
     }
     return Optional.empty();
   }
 
-  private PlannedSeries publish(HostSteps host, PlannedSeries series, int number) {
-    Command.Post post = series.post(series.date(number), host.nowMs());
+  private PlannedSeries publish(HostSteps host, PlannedSeries series, Occurrence date) {
+    Command.Post post = series.post(date, host.nowMs());
     PrivateAccount account = host.accountOrBlank(author);
     Principal asAuthor =
         new Principal.SignedIn(author, ByteString.EMPTY, account.standing()).withGroups();
@@ -104,14 +113,68 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
         Optional.of(result.index()).filter(it -> it > 0).or(() -> findEarlier(host, account, post));
     if (index.isPresent() || result.succeeded()) {
       // No index is left of a post that was deleted before its confirmation.
-      return series.with(it -> it.putPosts(number, index.orElse(series.index())));
+      return series.withPost(date.number(), index.orElse(series.stored().getIndex()));
+    }
+    PlannedSeries stopped =
+        series.with(it -> it.removePosts(date.number()).setStoppedMs(host.nowMs()));
+    return alerting(
+        host, series.isOld() ? stopped : stopped.revising(series, author, host.nowMs()));
+  }
+
+  /** The managers' notification ends with its version, so only the last one of a stop has it. */
+  private static PlannedSeries alerting(HostSteps host, PlannedSeries series) {
+    if (!series.isStopped() || series.value().hasTelling() || series.value().getDeleted()) {
+      return series;
     }
     List<String> managers =
         host.ask(Reader.HOST.withGroups(), Queries.group(series.group().id()))
             .<List<String>>map(it -> it.reply().getManagersList())
             .orElse(List.of());
-    return series.with(
-        it -> it.removePosts(number).setStoppedMs(host.nowMs()).addAllTold(managers));
+    return series.with(it -> it.addAllTold(managers));
+  }
+
+  /** Notifies the next members, and stores that progress in the same transaction. */
+  private void tell(HostSteps host, PlannedSeries series, int usersMax) {
+    StoredSeries.Telling telling = series.value().getTelling();
+    GroupMembersReply page =
+        host.ask(
+            Reader.HOST.withGroups(),
+            Queries.members(series.group(), telling.getNextUser(), usersMax));
+    List<String> members =
+        page.getMembersList().stream()
+            .map(it -> it.getProfile().getName())
+            .filter(it -> !it.equals(telling.getBy()))
+            .toList();
+    var action = SheetAction.newBuilder().setSeriesChanged(telling.getNotice());
+    SheetWork step =
+        new SheetWork(author, series.stored().getIndex(), action, 0).causedBy(telling.getBy());
+    PlannedSeries next =
+        series.with(
+            it ->
+                page.getMore()
+                    ? it.setTelling(telling.toBuilder().setNextUser(page.getNext()))
+                    : it.clearTelling());
+    Command[] commands =
+        Stream.concat(
+                Lists.partition(members, Command.Step.TOLD_MAX).stream().map(step::telling),
+                Stream.of(alerting(host, next).put()))
+            .toArray(Command[]::new);
+    if (usersMax > 1 && !host.fits(series.group(), commands)) {
+      tell(host, series, usersMax / 2);
+    } else {
+      host.submit(Write.of(commands).in(series.group()).together())
+          .checkOrConflict(Outcome.INVALID_USER);
+    }
+  }
+
+  private static void drop(HostSteps host, PlannedSeries series) {
+    long key = series.stored().getKey();
+    if (host.onLoop(() -> host.services().writer().hasFormat(EntryCodec.TRANSACTION_FORMAT))) {
+      for (String owner : host.ask(Queries.recordOwners(RecordKind.ABSENCES, List.of(key)))) {
+        write(host, RecordKind.ABSENCES.drop(owner, key, Command.RecordWrite.ANY));
+      }
+    }
+    write(host, series.drop());
   }
 
   private static Optional<Long> findEarlier(

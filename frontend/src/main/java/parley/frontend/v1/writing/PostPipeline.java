@@ -226,6 +226,17 @@ public record PostPipeline(
    */
   public static Optional<Command> change(
       Call call, String user, PublishedPost found, PostChange change) {
+    CommandResult result =
+        call.submit(permitted(call, user, found, change))
+            .failWith(
+                CallError.noPost("index", found.post().author(), found.index()),
+                Outcome.NO_SUCH_POST,
+                Outcome.INVALID_USER);
+    return result.checkOrConflict() ? Optional.of(result.command()) : Optional.empty();
+  }
+
+  /** Does the same, but returns the write instead of submitting it. */
+  public static Write permitted(Call call, String user, PublishedPost found, PostChange change) {
     String author = found.post().author();
     // Otherwise people could go on quarrelling in their old posts.
     Optional<Denial> denial =
@@ -233,33 +244,18 @@ public record PostPipeline(
                 call.ask(call.readerAs(user), Lookup.rules(List.of(found.index())))
                     .rules(found.index()))
             .filter(why -> user.equals(author) || why == Denial.Rule.THREAD_CLOSED);
-    Write write;
     if (change instanceof PostChange.End end) {
       More ended = found.more().withPoll(end.ended());
-      write =
-          denial.isEmpty() && PostingRights.mayWriteIn(call, user, found.group())
-              ? edit(
-                  call,
-                  user,
-                  found,
-                  found.post().text(),
-                  ended,
-                  ended.isCorrected() || end.ended().isCancelled())
-              : markedAmendment(call, found, ended);
+      boolean corrects = ended.isCorrected() || end.ended().isCancelled();
+      return denial.isEmpty() && PostingRights.mayWriteIn(call, user, found.group())
+          ? edit(call, user, found, found.post().text(), ended, corrects)
+          : markedAmendment(call, found, ended);
     } else if (denial.isPresent()) {
       throw AudienceErrors.of("", denial.get());
-    } else if (change instanceof PostChange.Edit edit) {
-      write = edit(call, user, found, edit.text(), edit.more(), true);
-    } else {
-      write = step(call, user, found, change);
     }
-    CommandResult result =
-        call.submit(write)
-            .failWith(
-                CallError.noPost("index", author, found.index()),
-                Outcome.NO_SUCH_POST,
-                Outcome.INVALID_USER);
-    return result.checkOrConflict() ? Optional.of(result.command()) : Optional.empty();
+    return change instanceof PostChange.Edit edit
+        ? edit(call, user, found, edit.text(), edit.more(), true)
+        : step(call, user, found, change);
   }
 
   /**

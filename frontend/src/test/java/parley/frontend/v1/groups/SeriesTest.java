@@ -30,8 +30,8 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Poll;
 import parley.log.RecordKind;
-import parley.log.SeriesRecords;
 import parley.log.Standing;
+import parley.proto.store.SheetReply;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListUpcomingResponse.Entry;
 import parley.proto.v1.Notification;
@@ -189,18 +189,21 @@ class SeriesTest {
   void aDateAppearsOnceWhicheverWriteAFailoverInterrupts(int writes) {
     create();
     PlannedSeries series =
-        new PlannedSeries(
-            "bob",
-            id,
-            Command.RecordWrite.ANY,
-            SeriesRecords.decode(store.records("bob", RecordKind.SERIES).get(0)).orElseThrow(),
-            true);
+        PlannedSeries.of(
+                SheetReply.Series.newBuilder()
+                    .setAuthor("bob")
+                    .setKey(id)
+                    .setIndex(Command.RecordWrite.ANY)
+                    .setValue(store.records("bob", RecordKind.SERIES).get(0))
+                    .build())
+            .orElseThrow();
     store.stopTails(1, 2, 3);
     if (writes > 0) {
       store.commit(series.with(it -> it.putPosts(1, 0)).put());
     }
     if (writes > 1) {
-      store.commitIn(series.group(), Deed.NONE, series.post(series.date(1), 0).at(store.timeMs()));
+      store.commitIn(
+          series.group(), Deed.NONE, series.post(series.planned(1), 0).at(store.timeMs()));
     }
     store.killPrimary(2, true);
     store.resumeTails();
@@ -256,8 +259,7 @@ class SeriesTest {
             "03-18T18:00 Pitch* off",
             "03-25T18:00 Pitch off",
             "04-01T18:00 Pitch",
-            "04-08T18:00 Pitch",
-            "04-15T18:00 Pitch");
+            "04-08T18:00 Pitch");
     reach("03-20T09:00");
     reach("03-27T09:00");
     assertThat(postedNumbers()).containsExactly(0, 2);

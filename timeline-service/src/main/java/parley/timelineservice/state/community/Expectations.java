@@ -23,7 +23,7 @@ public record Expectations(Community community) {
     Expected expected = entry.precondition().expected();
     Command command = entry.command();
     return switch (expected.getStateCase()) {
-      case STATE_NOT_SET -> true;
+      case STATE_NOT_SET, TOGETHER -> true;
       case MEMBER -> matches(command.user(), expected.getMember());
       case ROLE ->
           command instanceof Command.SetMembership set

@@ -76,7 +76,7 @@ public record PasswordChange(Community community, DomainRules rules) {
       recordsOf(name, RecordKind.SCHEDULED_POST)
           .forEach(index -> changes.addAll(erasedWithPictures(index)));
       if (at.format() >= EntryCodec.SEASON_FORMAT) {
-        Stream.of(RecordKind.ANSWER_NAME, RecordKind.SERIES)
+        Stream.of(RecordKind.ANSWER_NAME, RecordKind.SERIES, RecordKind.ABSENCES)
             .flatMap(kind -> recordsOf(name, kind))
             .forEach(index -> changes.addAll(erased(index)));
       }

@@ -60,9 +60,11 @@ public record RecordRules(Users users, Records records, Retention retention) {
                 && drop.kind() == RecordKind.ANSWER_NAME.number());
   }
 
-  /** Hosts and a group's managers change a series in its author's name. */
-  private static boolean isOfSeries(Command write, Context at) {
-    return at.format() >= EntryCodec.SEASON_FORMAT && SeriesRecords.isWrite(write);
+  /** Hosts and managers change a series in its author's name, and hosts drop its absences. */
+  private static boolean isOfSeries(Command.RecordWrite write, Context at) {
+    return at.format() >= EntryCodec.SEASON_FORMAT && SeriesRecords.isWrite(write)
+        || at.format() >= EntryCodec.TRANSACTION_FORMAT
+            && write.kind() == RecordKind.ABSENCES.number();
   }
 
   /** Older formats judge the user's own record first, and then refuse an entry with a group. */

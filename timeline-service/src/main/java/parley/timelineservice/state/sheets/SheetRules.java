@@ -109,6 +109,9 @@ public record SheetRules(Users users, Accounts accounts, Blocks blocks, Posts po
   }
 
   public Rule of(Step step, Context at) {
+    if (step.onlyNotifies()) {
+      return Rule.of(() -> Outcome.DONE);
+    }
     return Rule.of(() -> judge(step), () -> changes(step, at))
         .thenTally(
             () -> {
@@ -163,7 +166,7 @@ public record SheetRules(Users users, Accounts accounts, Blocks blocks, Posts po
                   && action.getClose().getTotalsList().equals(sheet.totals())
                   && action.getClose().getVoters() == sheet.voters();
           case RELEASE -> sheet.exists() && (isGone || sheet.isClosed());
-          case KIND_NOT_SET -> false;
+          case REFUSED, ANSWERED, SERIES_CHANGED, KIND_NOT_SET -> false;
         };
     return require(
         isDue && step.replaces() == sheet.indexOf(action.getKindCase()), Outcome.OUT_OF_SEQUENCE);

@@ -1,4 +1,4 @@
-package parley.frontend.replicas;
+package parley.log;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
