@@ -4,9 +4,11 @@ import com.google.common.collect.FluentIterable;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -36,6 +38,8 @@ import parley.proto.v1.ListPostsResponse;
 import parley.proto.v1.ListReactedPostsRequest;
 import parley.proto.v1.ListReactedPostsResponse;
 import parley.proto.v1.ListRelationshipsRequest;
+import parley.proto.v1.ListSeriesRequest;
+import parley.proto.v1.ListSeriesResponse;
 import parley.proto.v1.ListTalksRequest;
 import parley.proto.v1.ListTalksResponse;
 import parley.proto.v1.ListUserListsRequest;
@@ -43,6 +47,7 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
 import parley.proto.v1.Relationship;
+import parley.proto.v1.Series;
 import parley.proto.v1.Talk;
 import parley.proto.v1.TalkMessage;
 import parley.proto.v1.User;
@@ -113,6 +118,17 @@ public final class MemberArchive extends Archive {
             ListAnswerNamesRequest.newBuilder().setUser(member).build());
     if (names.getNamesCount() > 0) {
       zip.jsonArray("answer_names.json", names.getNamesList());
+    }
+    List<Series> missed =
+        Streams.stream(
+                all(
+                    ParleyGrpc.getListSeriesMethod(),
+                    ListSeriesRequest.newBuilder().setUser(member).build(),
+                    ListSeriesResponse::getSeriesList))
+            .filter(it -> it.getAbsencesCount() > 0)
+            .toList();
+    if (!missed.isEmpty()) {
+      zip.jsonArray("absences.json", missed);
     }
   }
 

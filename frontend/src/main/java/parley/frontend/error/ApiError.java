@@ -38,6 +38,7 @@ public class ApiError extends RuntimeException {
 
   private final ErrorReason reason;
   private String text;
+  private String field;
   private final Map<String, String> metadata = new TreeMap<>();
   private final List<Any> details = new ArrayList<>();
 
@@ -96,11 +97,8 @@ public class ApiError extends RuntimeException {
 
   /** Names the field of the request that causes the error. */
   public final ApiError at(String field) {
-    return with(
-        BadRequest.newBuilder()
-            .addFieldViolations(
-                BadRequest.FieldViolation.newBuilder().setField(field).setDescription(text))
-            .build());
+    this.field = field;
+    return this;
   }
 
   /** Returns the reason for programs. */
@@ -140,11 +138,16 @@ public class ApiError extends RuntimeException {
             .setReason(reason.name())
             .putAllMetadata(metadata)
             .build();
+    List<Any> all = new ArrayList<>(details);
+    if (field != null) {
+      var violation = BadRequest.FieldViolation.newBuilder().setField(field).setDescription(text);
+      all.add(Any.pack(BadRequest.newBuilder().addFieldViolations(violation).build()));
+    }
     com.google.rpc.Status encoded =
         com.google.rpc.Status.newBuilder()
             .setCode(status().getCode().value())
             .setMessage(Ascii.truncate(text, VALUE_CHARS_MAX, "…"))
-            .addAllDetails(details)
+            .addAllDetails(all)
             .addDetails(Any.pack(info))
             .build();
     return status().asRuntimeException(StatusProto.toStatusRuntimeException(encoded).getTrailers());

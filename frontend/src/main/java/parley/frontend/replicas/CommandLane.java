@@ -204,6 +204,10 @@ public final class CommandLane {
             makeReady(command);
           }
           refusal = found.refusal().orElse(null);
+          // Its mentions can let a transaction outgrow a submission.
+          if (atOnce > 1 && producer.excessBytes(peek(-1, Long.MIN_VALUE)) > 0) {
+            refusal = new Verdict.Decided(Outcome.TOO_MANY);
+          }
           if (refusal == null && !held.isEmpty()) {
             findReferences();
           }

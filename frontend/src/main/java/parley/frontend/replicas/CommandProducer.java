@@ -119,11 +119,14 @@ public final class CommandProducer {
 
   /** Returns by how many bytes these commands would exceed one submission; 0 if they fit. */
   public int excessBytes(Deed deed, GroupRef group, List<? extends Command> commands) {
-    List<Entry> largest =
+    return excessBytes(
         Lists.transform(
             commands,
-            it -> new Entry(-1, Long.MAX_VALUE, true, deed, group, Precondition.LARGEST, it));
-    return Math.max(0, EntryCodec.encode(largest).length - submissionBytesMax);
+            it -> new Entry(-1, Long.MAX_VALUE, true, deed, group, Precondition.LARGEST, it)));
+  }
+
+  int excessBytes(List<Entry> entries) {
+    return Math.max(0, EntryCodec.encode(entries).length - submissionBytesMax);
   }
 
   /** Returns how many commands were taken and are not answered. */

@@ -144,6 +144,41 @@ class CommandProducerTest {
   }
 
   @Test
+  void aTransactionStaysAdjacentAndWaitsForItsReferences() {
+    Recorder stream = reconnect();
+    CommandLane flood = lane((command, outcome, index) -> {});
+    lane((command, outcome, index) -> {})
+        .addTransaction(List.of(post("t", 1), reply("t", 2), post("t", 3)));
+    producer.flush();
+    assertThat(stream.submissions).isEmpty();
+
+    IntStream.range(0, 3).forEach(i -> flood.add(post("f", i)));
+    questions.poll().run();
+    producer.flush();
+    assertThat(stream.entries(0))
+        .map(it -> it.getPost().getAuthor())
+        .containsExactly("f", "t", "t", "t", "f", "f");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTransactionWithAMissingReferenceOrWithoutRoomIsRefusedAsAWhole(boolean isLarge) {
+    Recorder stream = reconnect();
+    List<Verdict> verdicts = new ArrayList<>();
+    String author = isLarge ? "t".repeat(BYTES_MAX / 2) : "t";
+    lane((command, verdict, index) -> verdicts.add(verdict))
+        .addTransaction(List.of(post(author, 1), reply(author, isLarge ? 2 : 50)));
+    questions.poll().run();
+    producer.flush();
+
+    assertThat(stream.submissions).isEmpty();
+    assertThat(verdicts)
+        .hasSize(2)
+        .containsOnly(new Verdict.Decided(isLarge ? Outcome.TOO_MANY : Outcome.NO_SUCH_POST));
+    assertThat(producer.underWay()).isZero();
+  }
+
+  @Test
   void abandonedCommandIsResentAsAPlaceholderBetweenTheOthers() {
     List<Long> indexes = new ArrayList<>();
     List<CommandLane> lanes = new ArrayList<>();

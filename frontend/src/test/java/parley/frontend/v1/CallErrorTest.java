@@ -448,11 +448,29 @@ class CallErrorTest {
       CreateSeries       | last_day             | group: 'club' every_weeks: 1 post { author: 'eve' request_id: 'id' poll { options: 'I' sheet { names: AUTHOR event { start_time { seconds: 1900000000 } time_zone: 'UTC' } } } }
       GetSeries          | user                 | id: 1
       GetSeries          | id                   | user: 'eve'
+      CreateSeries       | utc_offsets_minutes  | (utc_offsets_minutes: 0 ){55} post { author: 'eve' request_id: 'id' poll { options: 'I' sheet { names: AUTHOR event { start_time { seconds: 1900000000 } time_zone: 'UTC' } } } }
+      ListSeries         | user                 | user: ''
+      ListSeries         | group                | user: 'eve' group: 'x{65}'
+      ListSeries         | page_size            | user: 'eve' page_size: -1
+      ListSeries         | page_token           | user: 'eve' page_token: 'x'
+      ListSeriesAnswers  | user                 | id: 1
+      ListSeriesAnswers  | id                   | user: 'eve'
+      ListSeriesAnswers  | page_token           | user: 'eve' id: $series page_token: 'x'
+      SetAbsence         | user                 | id: 1
+      SetAbsence         | id                   | user: 'eve' first_day: '2030-03-17' last_day: '2030-03-17'
+      SetAbsence         | first_day            | user: 'eve' id: $series first_day: '2030-02-30'
+      SetAbsence         | last_day             | user: 'eve' id: $series first_day: '2030-03-17' last_day: '2030-03-16'
+      SetAbsence         | person               | user: 'eve' id: $series first_day: '2030-03-17' last_day: '2030-03-17' person { name: 'Mia' }
+      SetAbsence         | person.id            | user: 'eve' id: $series person { id: -1 }
+      SetAbsence         | person.name          | user: 'eve' id: $series person { name: 'x{51}' }
       EndSeries          | user                 | id: 1
       EndSeries          | id                   | user: 'eve'
       UpdateSeries       | user                 | id: 1
       UpdateSeries       | id                   | user: 'eve'
-      UpdateSeries       | number               | user: 'eve' id: $series number: 1
+      UpdateSeries       | number               | user: 'eve' id: $series number: 1 location: 'x'
+      UpdateSeries       | number               | user: 'eve' id: $series skipped: true
+      UpdateSeries       | last_day             | user: 'eve' id: $series last_day: '2040-01-01'
+      UpdateSeries       | deadline_time        | user: 'eve' id: $series deadline_time { seconds: 1 }
       UpdateSeries       | text                 | user: 'eve' id: $series text: ' '
       UpdateSeries       | start_time           | user: 'eve' id: $series start_time { seconds: 1 }
       UpdateSeries       | duration_minutes     | user: 'eve' id: $series duration_minutes: -1
@@ -778,8 +796,9 @@ class CallErrorTest {
    * and unknown kinds are ignored. A series checks its post with the code of CreatePost.
    */
   private static final String NEVER_INVALID =
-      "StreamPosts .*sheet\\..*|.*[ .]event(\\.time_zone)?|Update(Sheet|Series) replaces"
-          + "|.* poll\\.sheet\\.end_time|.* known_kinds|CreateSeries post\\..*";
+      "StreamPosts .*sheet\\..*|.*[ .]event(\\.time_zone)?|Update(Sheet|Series) replaces|.*"
+          + " poll\\.sheet\\.end_time|.* known_kinds|CreateSeries post\\..*|SetAbsence"
+          + " person\\.choices";
 
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
@@ -787,7 +806,7 @@ class CallErrorTest {
 
   /** The methods that need a token of their user. */
   private static final String BY_EVE =
-      ".*(Messages?|Talks?|Document|Clip|Push|Authenticator|Passkey)|UpdateSheet|.*Series";
+      ".*(Messages?|Talks?|Document|Clip|Push|Authenticator|Passkey)|UpdateSheet|.*Series|SetAbsence";
 
   /** Stands for KEY in a request: the phone's public key in the example of RFC 8291. */
   private static final String KEY =

@@ -203,7 +203,10 @@ class GateTest {
       401 401 403 200 200 DELETE /v1/users/{user}/answer-names/{id}
       400 401 403 400 400 POST /v1/series {"post":{"author":"NAME","requestId":"a"}}
       401 401 403 404 404 GET /v1/users/{user}/series/{id}
-      401 401 403 404 404 PATCH /v1/users/{user}/series/{id} {"skipped":true}
+      401 401 403 404 404 PATCH /v1/users/{user}/series/{id} {"number":0,"skipped":true}
+      401 401 403 200 200 GET /v1/users/{user}/series
+      401 401 403 404 404 POST /v1/users/{user}/series/{id}/absences {"firstDay":"2090-01-01","lastDay":"2090-01-01"}
+      401 401 403 404 404 GET /v1/users/{user}/series/{id}/answers
       401 401 403 404 404 DELETE /v1/users/{user}/series/{id}
       401 401 403 404 404 POST /v1/posts/{index}/sheet/reminders {"user":"NAME"}
       401 401 403 404 404 POST /v1/posts/{index}/sheet/removals {"user":"NAME","answer":1}
@@ -542,6 +545,7 @@ class GateTest {
           GetPoll Vote SchedulePost ListScheduledPosts MoveScheduledPost CancelScheduledPost
           EditScheduledPost AnswerSheet ListSheetAnswers UpdateSheet RemindSheet RemoveSheetAnswer ListUpcoming
           ListAnswerNames RemoveAnswerName CreateSeries GetSeries UpdateSeries EndSeries
+          ListSeries SetAbsence ListSeriesAnswers
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
           SendMessage ListTalks ListMessages LeaveTalk HideTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList

@@ -112,7 +112,7 @@ class ProofTest {
           ApproveFollowRequest RejectFollowRequest CreateGroupPost CreateFollowersPost CloseThread
           AddPicture AddClip AddDocument UpdatePicture DeletePicture CancelClip Vote AnswerSheet
           UpdateSheet RemoveSheetAnswer RemindSheet RemoveAnswerName CreateSeries UpdateSeries
-          EndSeries SchedulePost MoveScheduledPost EditScheduledPost CancelScheduledPost SendMessage
+          EndSeries SetAbsence SchedulePost MoveScheduledPost EditScheduledPost CancelScheduledPost SendMessage
           DeleteMessage HideTalk LeaveTalk CreateGroup UpdateGroup DeleteGroup JoinGroup
           SetGroupMember RemoveGroupMember UpdateGroupChoices UpdateCommunity UpdateNotices SetLogo
           SetStanding SetStaff SignOutEverybody AddInvitations RemoveInvitation MailInvitations

@@ -458,7 +458,10 @@ class SecrecyTest {
       sheet.getEventBuilder().setStartMs(4_000_000_000_000L).setTimeZone("UTC");
       Poll poll = new Poll(List.of(WORD), false, false, 0, Optional.of(sheet.build()));
       StoredSeries.Builder value =
-          SeriesRecords.to(group).setMore(More.NONE.withPoll(poll).encode()).setCount(1);
+          SeriesRecords.to(group)
+              .setMore(More.NONE.withPoll(poll).encode())
+              .setCount(1)
+              .setEveryWeeks(1);
       value
           .addChangesBuilder()
           .getFieldsBuilder()

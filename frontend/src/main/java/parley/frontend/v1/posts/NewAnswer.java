@@ -51,17 +51,18 @@ record NewAnswer(Tally tally, List<Choice> choices) {
     if (request.getPeopleCount() > 0 && request.getChoicesCount() > 0) {
       throw new InvalidInput("people", "the answer has both 'choices' and 'people': send one");
     }
-    request.getPeopleList().forEach(NewAnswer::check);
+    request.getPeopleList().forEach(person -> check("people", person));
   }
 
-  static void check(Person person) {
-    InputRules.checkIndexIfAny("people.id", person.getId());
+  /** Does the same for one person at a path of a request. */
+  static void check(String field, Person person) {
+    InputRules.checkIndexIfAny(field + ".id", person.getId());
     String name = person.getName().strip();
-    InputRules.checkOneLine("people.name", name);
+    InputRules.checkOneLine(field + ".name", name);
     if (!person.getName().isEmpty()
         && (PollMapping.isBlank(name) || name.codePointCount(0, name.length()) > NAME_CHARS_MAX)) {
       throw new InvalidInput(
-          "people.name",
+          field + ".name",
           "the name %s needs 1 to %d characters".formatted(ApiError.quote(name), NAME_CHARS_MAX));
     }
   }
@@ -90,6 +91,7 @@ record NewAnswer(Tally tally, List<Choice> choices) {
       tally.checkChoices(person.getChoicesList());
       long id =
           idOf(
+              "people",
               person,
               tally.sheet(),
               names,
@@ -105,19 +107,19 @@ record NewAnswer(Tally tally, List<Choice> choices) {
   }
 
   /** Returns the id of a person. Ids that are in use stay valid after their name is removed. */
-  static long idOf(Person person, Sheet sheet, AnswerNames names, List<Long> inUse) {
+  static long idOf(String field, Person person, Sheet sheet, AnswerNames names, List<Long> inUse) {
     long id = person.getId();
     if (id == 0 && person.getName().isEmpty()) {
       return 0;
     } else if (!sheet.getSeveralPeople()) {
-      throw new InvalidInput("people", "this sign-up takes one answer per member: name nobody");
+      throw new InvalidInput(field, "this sign-up takes one answer per member: name nobody");
     } else if (id == 0) {
       return names.use(person.getName().strip());
     } else if (names.use(id) || inUse.contains(id)) {
       return id;
     }
     throw new InvalidInput(
-        "people.id",
+        field + ".id",
         "you have no name with the id %d: it may have been removed, so send the name"
             .formatted(id));
   }

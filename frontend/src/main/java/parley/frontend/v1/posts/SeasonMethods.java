@@ -59,7 +59,7 @@ public record SeasonMethods(RandomGenerator random) {
 
   private Series setAbsence(Call call, SetAbsenceRequest request) {
     NamedUser user = call.user("user", request.getUser());
-    NewAnswer.check(request.getPerson());
+    NewAnswer.check("person", request.getPerson());
     LocalDate first = SeriesMethods.day("first_day", request.getFirstDay());
     LocalDate last = SeriesMethods.day("last_day", request.getLastDay());
     PlannedSeries series = SeriesDates.find(call, user, request.getId());
@@ -75,7 +75,7 @@ public record SeasonMethods(RandomGenerator random) {
             (int) Math.max(first.toEpochDay(), today.toEpochDay()), (int) last.toEpochDay() + 1);
     AnswerNames names = new AnswerNames(call, user, random);
     List<Long> inUse = Lists.transform(series.stored().getAbsencesList(), Absence::getPerson);
-    long person = NewAnswer.idOf(request.getPerson(), series.rules(), names, inUse);
+    long person = NewAnswer.idOf("person", request.getPerson(), series.rules(), names, inUse);
     if (request.getAway()) {
       call.requireFormat(EntryCodec.TRANSACTION_FORMAT);
       names.keepFor(call.asOf());
