@@ -224,7 +224,7 @@ class ArchitectureTest {
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|AddressBook|Broadcasts|MailJobs|ReactionMethods|EarlierLinks|MailInvitationsMethod"
                   + "|PostMethods|ResentPosts|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
-                  + "|Challenges|SecondFactorCheck|LoggedPictures.*|PolicyMethods|Recipients|RefusedVotes"
+                  + "|Challenges|SecondFactorCheck|LoggedPictures.*|PolicyMethods|Recipients"
                   + "|PersonalRulesCache.*|AccessControl|TokenRenewal|Round|Erasure|PollEndTask.*|SeriesTask|Courier|Shift|DelayedPushLog|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")
@@ -255,7 +255,7 @@ class ArchitectureTest {
               // The caller's token and header, or the user's own notifications.
               ".*\\.(Principal.*|AccessControl|Recipient|UnreadCount|UnreadNews.*"
                   // These read as the host, and check the caller's rights themselves.
-                  + "|PostReferences.*|PostMethods|ResentPosts|ReportMethods|ReactionMethods|RefusedVotes"
+                  + "|PostReferences.*|PostMethods|ResentPosts|ReportMethods|ReactionMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|PictureDeletion|LoggedPictures.*|UploadedPictures|Erasure|PollEndTask.*|PublishTask|SeriesTask|PinMethods|PolicyMethods)")
           .should()
@@ -269,18 +269,18 @@ class ArchitectureTest {
           .because(
               "the posts of groups need a member's token and the header: PendingCall.reader()");
 
-  /** PostReferences only adds the mentions to an edit, and RefusedVotes tells only its caller. */
+  /** PostReferences only adds the mentions to an edit, and the last two only notify. */
   @ArchTest
   static final ArchRule publishedPostsChangeOnOnePath =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.(PostPipeline|PostReferences.*|RefusedVotes)")
+          .haveNameNotMatching(".*\\.(PostPipeline|PostReferences.*|PollMethods|SeriesTask)")
           .should()
           .accessTargetWhere(
               describe(
                   "an edit or a reminder is created",
                   access ->
-                      Set.of("EditPost", "SheetStep")
+                      Set.of("EditPost", "SheetStep", "SheetWork")
                               .contains(access.getTargetOwner().getSimpleName())
                           && Set.of("amending", "<init>").contains(access.getName())))
           .because("closed threads and a group's rules apply to each change: PostPipeline.change");

@@ -107,7 +107,12 @@ public final class ErrorTexts {
   /** Returns null for other reasons. */
   private static Text ofSheet(ErrorReason reason, UnaryOperator<String> value) {
     return switch (reason) {
-      case OPTION_FULL -> Text.of("No place is free there any more. Choose another option.");
+      case OPTION_FULL ->
+          value.apply("wait_field").isEmpty()
+              ? Text.of("No place is free there any more. Choose another option.")
+              : Text.of(
+                  "No place is free there any more. Choose another option, or open the link in the"
+                      + " post to join the waiting list.");
       case ANSWER_CONFLICT ->
           Text.of("Your answer was changed elsewhere. Check it, and try again.");
       case REMINDED_RECENTLY -> Text.of("You can send one reminder a day.");

@@ -1,5 +1,6 @@
 package parley.frontend.i18n;
 
+import com.google.common.collect.Streams;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -108,6 +109,10 @@ public final class SheetText {
     return Text.of("You got a place from the waiting list");
   }
 
+  public static Text answerGiven(String organizer) {
+    return Text.of("{name} answered a sign-up for you", organizer);
+  }
+
   public static Text seriesStopped(String author) {
     return Text.of("A series has stopped, because {name} can no longer post", author);
   }
@@ -120,7 +125,10 @@ public final class SheetText {
         dates.getRemoved());
   }
 
-  /** Words a SHEET_PLACE_FREED. An option without a limit has no place that could become free. */
+  /**
+   * Words a SHEET_PLACE_FREED. An option without a limit has no place that could become free, and
+   * after the deadline the place may have passed to the waiting list.
+   */
   public static Text vacancy(Notification notification) {
     List<Poll.Option> freed = freedOptions(notification);
     boolean freesPlace =
@@ -128,24 +136,37 @@ public final class SheetText {
             ? notification.getPost().getPoll().getOptionsList().stream()
                 .anyMatch(it -> it.getPlaces() > 0)
             : freed.stream().allMatch(it -> it.getPlaces() > 0);
-    return freesPlace
+    Poll poll = notification.getPost().getPoll();
+    boolean mayBeTaken =
+        poll.getSheet().getWaitingList()
+            && notification.getTime().getSeconds() >= poll.getEndTime().getSeconds();
+    return freesPlace && !mayBeTaken
         ? Text.of("A place became free on your sign-up")
         : Text.of("Somebody withdrew an answer from your sign-up");
   }
 
   /**
-   * Follows a text with the changes or options that a notification names, unless a content warning
-   * hides them.
+   * Follows a text with the changes, options or people that a notification names, unless a content
+   * warning hides them.
    */
   public static Text withSubjects(Text text, Notification notification) {
     Post post = notification.getPost();
-    return Stream.concat(
+    return Streams.concat(
             notification.getSheetChangesList().stream()
                 .map(change -> subject(change, post.getPoll())),
-            freedOptions(notification).stream().map(option -> Text.verbatim(option.getText())))
+            freedOptions(notification).stream().map(option -> Text.verbatim(option.getText())),
+            notification.getPlacedPeopleList().stream().flatMap(it -> places(it, post.getPoll())))
         .filter(any -> post.getWarning().isEmpty())
         .limit(SUBJECTS_MAX)
         .reduce(text, Text::and);
+  }
+
+  /** An edit may have added an option since the poll was read. */
+  private static Stream<Text> places(Sheet.Person person, Poll poll) {
+    String name = person.getName().isEmpty() ? "" : person.getName() + ": ";
+    return person.getChoicesList().stream()
+        .filter(option -> option < poll.getOptionsCount())
+        .map(option -> Text.verbatim(name + poll.getOptions(option).getText()));
   }
 
   private static List<Poll.Option> freedOptions(Notification notification) {

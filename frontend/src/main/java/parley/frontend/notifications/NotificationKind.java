@@ -112,7 +112,7 @@ public enum NotificationKind {
                   : Text.of("A poll has ended")),
       Trait.ON_REQUEST),
   SHEET_REMINDER(
-      sheetStep(KindCase.REMIND),
+      command(Command.Step.class, step -> step.is(KindCase.REMIND) || step.is(KindCase.REFUSED)),
       Subject.POLL,
       inAppsAs("mention").fromOrganizer().withHintIfFull(),
       it -> it.aboutPost(Text.of("{name} is waiting for your answer", it.organizer())),
@@ -152,6 +152,13 @@ public enum NotificationKind {
       it -> it.aboutSheet(Text.of("{name} removed your answer from a sign-up", it.organizer())),
       Trait.ON_REQUEST,
       Trait.URGENT),
+  SHEET_ANSWER_GIVEN(
+      sheetStep(KindCase.ANSWERED),
+      Subject.POLL,
+      inAppsAs("mention").fromOrganizer().withHint(it -> SheetText.answerGiven(it.getUser())),
+      it -> it.aboutSheet(SheetText.answerGiven(it.organizer())),
+      Trait.ON_REQUEST,
+      Trait.URGENT),
   SHEET_PLACE_FREED(
       sheetStep(KindCase.FREED),
       Subject.POLL,
@@ -162,8 +169,8 @@ public enum NotificationKind {
   SHEET_PLACE_GIVEN(
       sheetStep(KindCase.PROMOTED),
       Subject.POLL,
-      inAppsAs("mention").withHint(it -> SheetText.placeGiven()),
-      it -> it.aboutSheet(SheetText.placeGiven()),
+      inAppsAs("mention").withHint(it -> SheetText.withSubjects(SheetText.placeGiven(), it)),
+      it -> it.aboutSheetParts(SheetText.placeGiven()),
       Trait.ON_REQUEST,
       Trait.URGENT),
   SERIES_STOPPED(

@@ -14,6 +14,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
 
@@ -99,8 +102,68 @@ class SheetsInAppsTest extends MastodonTest {
 
     assertThat(fields(vote(bob, id, "0"), "voters_count", "own_votes")).isEqualTo("1 [0]");
     assertThat(refusal(vote(alice, id, "0")))
-        .isEqualTo("422 No place is free there any more. Choose another option.");
+        .startsWith("422 No place is free there any more.")
+        .endsWith("open the link in the post to join the waiting list.");
     assertThat(refusal(vote(bob, id, "1"))).startsWith("422 You have already answered. To change");
+  }
+
+  private void answer(String token, String user, String id, String fields) throws Exception {
+    v1Json(token, "PUT /v1/posts/%s/sheet/answers/%s".formatted(id, user), "{" + fields + "}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void eachPersonWithAPlaceIsAVoter(boolean multiple) throws Exception {
+    String poll =
+        POLL.replace("[1, 0]", "[3, 0], 'severalPeople': true")
+            .replace("'durationSeconds'", "'multiple': %s, 'durationSeconds'".formatted(multiple));
+    String id = create("Match", poll);
+    answer(
+        alice,
+        "alice",
+        id,
+        "'people': [{'name': 'Mia', 'choices': [0]}, {'name': 'Leo', 'choices': [0]}, {'name':"
+            + " 'Kim', 'choices': [0]}]");
+    answer(bob, "bob", id, "'people': [{'choices': [0], 'mayWait': true}]");
+
+    assertThat(fields(json(bob, "GET /api/v1/polls/" + id), "votes_count", "voters_count"))
+        .isEqualTo("3 3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', ' · Mia: Drive', Match", "Team only, '', Team only"})
+  void aPlaceNamesTheChildAndTheOptionUnlessAWarningHidesThem(
+      String warning, String subjects, String body) throws Exception {
+    FakePhone phone = subscribe(bob);
+    String poll = POLL.replace("[1, 0]", "[1, 0], 'severalPeople': true");
+    String id = create("Match", "'warning': '%s', %s".formatted(warning, poll));
+    vote(alice, id, "0");
+    answer(
+        bob,
+        "bob",
+        id,
+        "'people': [{'name': 'Mia', 'choices': [0], 'mayWait': true}, {'name': 'Leo', 'choices':"
+            + " [1]}]");
+    try (BufferedReader events = listen(bob, "user/notification")) {
+      removeAnswer(alice, "alice", id);
+      assertThat(notified(events, phone, 1))
+          .startsWith("mention public You got a place from the waiting list" + subjects + "\n");
+    }
+    assertThat(phone.rings().get(0).text("body")).isEqualTo(body + subjects);
+  }
+
+  @Test
+  void aSheetIsNotScheduledForAfterItsEventExceptAsADraft() throws Exception {
+    String late = "2027-01-23T09:00:00Z";
+    String id = fields(schedule("Match\n" + LINE, "9999-01-20T12:00:00Z"), "id");
+    String move = "PUT /api/v1/scheduled_statuses/" + id;
+
+    assertThat(
+            List.of(
+                refusal(draft("Match\n" + LINE, "?scheduled_at=" + late)),
+                refusal(as(alice, move, "scheduled_at", late))))
+        .allSatisfy(it -> assertThat(it).startsWith("422").contains("event starts at " + late));
+    json(alice, move, "scheduled_at", "2027-01-22T09:00:00Z");
   }
 
   @Test

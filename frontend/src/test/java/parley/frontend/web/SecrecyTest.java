@@ -438,6 +438,7 @@ class SecrecyTest {
               List.of(7L),
               List.of(0L),
               List.of(false),
+              "",
               0));
       return index;
     }

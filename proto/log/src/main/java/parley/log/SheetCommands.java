@@ -23,6 +23,7 @@ public interface SheetCommands {
       List<Long> people,
       List<Long> tickets,
       List<Boolean> waited,
+      String by,
       long timeMs)
       implements OfPost {
     /** The most answers on one sheet. Outcomes depend on it. */
@@ -58,7 +59,7 @@ public interface SheetCommands {
         long timeMs) {
       this(
           name, author, index, choices, places, endsMs, revision, replaces, readIndex, List.of(),
-          List.of(), List.of(), timeMs);
+          List.of(), List.of(), "", timeMs);
     }
 
     /** Returns the choices, once the answer has taken effect at this index. */

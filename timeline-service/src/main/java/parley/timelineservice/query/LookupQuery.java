@@ -239,7 +239,7 @@ final class LookupQuery {
     }
     SheetReply forbidden = SheetReply.newBuilder().setForbidden(true).build();
     return switch (wanted.getPart()) {
-      case ANSWERS, UNANSWERED -> new SheetNamesQuery(wanted, reads, visibility).answer();
+      case ANSWERS, UNANSWERED, MEMBER -> new SheetNamesQuery(wanted, reads, visibility).answer();
       case STEP, INDEXES, VACANCIES ->
           Deed.isHost(request.getCaller())
               ? new SheetStepQuery(request, reads, visibility).answer().build()

@@ -174,6 +174,7 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
   private static void addOwn(Sheets.Held held, SheetClaims claims, PollResults.Builder results) {
     results
         .setOwnAnswer(held.index())
+        .setOwnAnswerBy(held.answer().by())
         .setOwnRevision(held.answer().revision())
         .addAllOwnClaims(claims.of(held))
         .addAllOwnChoices(SheetClaims.heldOptions(results.getOwnClaimsList()));

@@ -16,6 +16,7 @@ import parley.proto.store.SheetAction;
 import parley.proto.store.SheetClaim;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
+import parley.timelineservice.state.community.Community;
 import parley.timelineservice.state.members.Users;
 import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.state.reads.Visibility;
@@ -29,8 +30,13 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
       if (mayReadNames(post)) {
         GroupRef group = post.entry().group().at(post.index());
         Sheet sheet = Poll.in(post.entry().command()).flatMap(Poll::sheet).orElseThrow();
-        return request.getPart() == SheetRequest.Part.ANSWERS
-            ? answered(group, sheet)
+        if (request.getPart() == SheetRequest.Part.ANSWERS) {
+          return answered(group, sheet);
+        } else if (group.isNone() || group.isFollowers()) {
+          return SheetReply.getDefaultInstance();
+        }
+        return request.getPart() == SheetRequest.Part.MEMBER
+            ? member(group, sheet, post.entry().command().user())
             : unanswered(group, sheet);
       }
     }
@@ -64,25 +70,43 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
     }
     SheetReply.Builder page = pageOver(indexes);
     for (Sheets.Held held : answers) {
-      Command.Answer answer = held.answer();
-      List<SheetClaim> own = claims.of(held);
-      row(group, answer.name())
-          .ifPresent(
-              row ->
-                  page.addRows(
-                      row.addAllChoices(SheetClaims.heldOptions(own))
-                          .addAllClaims(own)
-                          .setTimeMs(answer.timeMs())
-                          .setIndex(held.index())
-                          .setRevision(answer.revision())));
+      row(group, held.answer().name()).ifPresent(row -> page.addRows(with(held, claims, row)));
     }
     return page.build();
   }
 
+  private static SheetReply.Row.Builder with(
+      Sheets.Held held, SheetClaims claims, SheetReply.Row.Builder row) {
+    List<SheetClaim> own = claims.of(held);
+    return row.addAllChoices(SheetClaims.heldOptions(own))
+        .addAllClaims(own)
+        .setTimeMs(held.answer().timeMs())
+        .setIndex(held.index())
+        .setRevision(held.answer().revision())
+        .setBy(held.answer().by());
+  }
+
+  /** An organizer can answer only for a member who could do so herself, and across no block. */
+  private SheetReply member(GroupRef group, Sheet sheet, String author) {
+    String user = request.getMember();
+    Community community = reads.community();
+    Optional<SheetReply.Row.Builder> row =
+        row(group, user)
+            .filter(
+                any ->
+                    community.groups().of(community.users().id(user), group.id()).role().isMember()
+                        && community.standings().of(user).isMember()
+                        && community.accounts().isProtected(user)
+                        && !community.blocks().separate(user, author)
+                        && !community.blocks().separate(user, name(visibility.callerId())));
+    var claims = new SheetClaims(community, request.getIndex(), sheet, Optional.empty());
+    Optional<Sheets.Held> held = sheets().answerOf(user, request.getIndex());
+    SheetReply.Builder page = SheetReply.newBuilder();
+    row.ifPresent(bare -> page.addRows(held.map(it -> with(it, claims, bare)).orElse(bare)));
+    return page.build();
+  }
+
   private SheetReply unanswered(GroupRef group, Sheet sheet) {
-    if (group.isNone() || group.isFollowers()) {
-      return SheetReply.getDefaultInstance();
-    }
     List<Long> members =
         reads
             .community()

@@ -336,7 +336,9 @@ public final class EntryHash {
         answer.tickets().isEmpty() ? List.<Command.Answer.Claim>of() : answer.claimsAt(0)) {
       tickets = hash(tickets, claim.person(), claim.ticket(), claim.waited() ? 1 : 0);
     }
-    return hash(of(1200, answer.name(), answer.index()), choices, answer.replaces(), tickets);
+    return withIfSet(
+        hash(of(1200, answer.name(), answer.index()), choices, answer.replaces(), tickets),
+        answer.by().isEmpty() ? 0 : hash(answer.by()));
   }
 
   private long of(Command.Vote vote) {

@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -180,6 +181,25 @@ class PostFieldsTest {
     assertThat(printer.format(List.of(new Messages.Notified(reminder.build()))).get(0))
         .contains("mia has cancelled a sign-up: [cancelled] Match");
     assertThat(json(post)).contains("\"places\":[3,0],\"startTime\":\"2027-01-15T08:00:00Z\"");
+  }
+
+  @Test
+  void aPrintedNotificationNamesTheOrganizerOrTheChildWithAPlace() {
+    var printer = new NotificationPrinter(new PostPrinter(ZoneOffset.UTC, Style.PLAIN, false));
+    var told = Notification.newBuilder().setUser("ann").setAbout("bob").setGroup("team");
+    Function<Notification.Kind, String> line =
+        kind -> printer.format(List.of(new Messages.Notified(told.setKind(kind).build()))).get(0);
+    assertThat(line.apply(Notification.Kind.SERIES_CHANGED))
+        .endsWith("bob has changed dates of a series in team");
+
+    told.getPostBuilder().setIndex(7).getPollBuilder().addOptionsBuilder().setText("Drive");
+    assertThat(line.apply(Notification.Kind.SHEET_ANSWER_GIVEN))
+        .contains("bob has answered a sign-up for you");
+
+    told.addPlacedPeopleBuilder().setId(5).setName("Mia").addChoices(0);
+    told.addPlacedPeopleBuilder().addChoices(0);
+    assertThat(line.apply(Notification.Kind.SHEET_PLACE_GIVEN))
+        .contains("you got a place from the waiting list (Mia: Drive, Drive)");
   }
 
   @Test

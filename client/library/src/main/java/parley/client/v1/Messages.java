@@ -6,6 +6,7 @@ import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Timestamp;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -343,6 +344,19 @@ final class Messages {
     @Override
     public List<String> problems() {
       return message.getProblemsList();
+    }
+
+    @Override
+    public List<String> placesGiven() {
+      var poll = message.getPost().getPoll();
+      List<String> places = new ArrayList<>();
+      for (var person : message.getPlacedPeopleList()) {
+        String name = person.getName().isEmpty() ? "" : person.getName() + ": ";
+        person.getChoicesList().stream()
+            .filter(option -> option < poll.getOptionsCount())
+            .forEach(option -> places.add(name + poll.getOptions(option).getText()));
+      }
+      return places;
     }
 
     @Override

@@ -51,7 +51,11 @@ public interface NotificationDetails {
     /** The notified user has waited, and now has a place on the post's sheet. */
     SHEET_PLACE_GIVEN,
     /** For a group's managers: a series has stopped, because the user can no longer post there. */
-    SERIES_STOPPED
+    SERIES_STOPPED,
+    /** For a group's members: dates of a series of the user were added, moved or removed. */
+    SERIES_CHANGED,
+    /** An organizer has answered for the notified user on the post's sheet. */
+    SHEET_ANSWER_GIVEN
   }
 
   Notification notification();
@@ -76,6 +80,14 @@ public interface NotificationDetails {
 
   /** Returns a line in English for each host with a lasting problem; otherwise empty. */
   default List<String> problems() {
+    return List.of();
+  }
+
+  /**
+   * Returns each place that the notified user or one of her people has got from a waiting list,
+   * such as "Drive" or "Mia: Drive"; otherwise empty.
+   */
+  default List<String> placesGiven() {
     return List.of();
   }
 

@@ -292,7 +292,7 @@ public record Entities(
         "votes_count",
         isHidden ? poll.getVoterCount() : votes,
         "voters_count",
-        poll.getVoterCount(),
+        poll.hasSheet() ? peopleWithPlace(poll, votes) : poll.getVoterCount(),
         "voted",
         poll.getOwnChoicesCount() > 0,
         "own_votes",
@@ -308,6 +308,18 @@ public record Entities(
                     isHidden ? null : option.getVoteCount())),
         "emojis",
         List.of());
+  }
+
+  /**
+   * Apps divide an option's votes by this, whereas a sheet counts members. With several choices it
+   * is an estimate, because the totals do not show which choices are one person's.
+   */
+  private static int peopleWithPlace(Poll poll, int votes) {
+    int most = poll.getOptionsList().stream().mapToInt(Poll.Option::getVoteCount).max().orElse(0);
+    int waiting = poll.getOptionsList().stream().mapToInt(Poll.Option::getWaitingCount).sum();
+    return poll.getMultiple()
+        ? Math.max(most, Math.min(votes, poll.getVoterCount() - waiting))
+        : votes;
   }
 
   public static String visibility(Post post) {

@@ -1,8 +1,11 @@
 package parley.frontend.v1.notifications;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import parley.frontend.notifications.NotificationKind;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Query;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.SheetMapping;
@@ -11,7 +14,9 @@ import parley.log.SeriesRecords;
 import parley.log.SheetCommands.Step;
 import parley.proto.records.HealthNotice;
 import parley.proto.records.StoredSeries;
+import parley.proto.store.PollResults;
 import parley.proto.store.SheetAction.KindCase;
+import parley.proto.store.SheetClaim;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
@@ -27,12 +32,12 @@ final class NotificationMapping {
   }
 
   /**
-   * The reminded user is notified of the change instead. That is not so for the reminder after a
-   * refused vote, if no round has begun.
+   * The reminded user is notified of the change instead. That is not so for a refused voter, whose
+   * step is a reminder without a round before log format 39.
    */
   private static boolean isObsolete(Command command, Post post) {
     return command instanceof Step step
-        && step.is(KindCase.REMIND)
+        && (step.is(KindCase.REMIND) || step.is(KindCase.REFUSED))
         && (post.getPoll().getSheet().getCancelled()
             || step.action().getRemind().getAskedMs() != 0
                 && post.getPoll().getSheet().getChangesList().stream()
@@ -55,6 +60,38 @@ final class NotificationMapping {
         .filter(option -> lost.get(option) > 0)
         .forEach(notification::addFreedOptions);
     return notification;
+  }
+
+  /**
+   * Adds who has got a place, for a reader who is the notified user. The step cannot name them,
+   * because names must stay erasable.
+   */
+  static Query<List<Notification>> withPlacedPeople(List<Notification> page) {
+    Predicate<Notification> isPlace = it -> it.getKind() == Notification.Kind.SHEET_PLACE_GIVEN;
+    if (page.stream().noneMatch(isPlace)) {
+      return Query.answered(page);
+    }
+    Lookup lookup = new Lookup();
+    page.stream()
+        .filter(isPlace)
+        .map(it -> it.getPost().getIndex())
+        .distinct()
+        .forEach(lookup::poll);
+    return lookup.map(
+        found ->
+            page.stream().map(it -> isPlace.test(it) ? withPlacedPeople(it, found) : it).toList());
+  }
+
+  private static Notification withPlacedPeople(Notification one, Lookup.Found found) {
+    List<SheetClaim> placed =
+        found
+            .reply()
+            .getPollsOrDefault(one.getPost().getIndex(), PollResults.getDefaultInstance())
+            .getOwnClaimsList()
+            .stream()
+            .filter(claim -> claim.getWaited() && !claim.getWaits())
+            .toList();
+    return one.toBuilder().addAllPlacedPeople(SheetMapping.people(placed)).build();
   }
 
   /** Begins the notification for an entry of the given kind. */

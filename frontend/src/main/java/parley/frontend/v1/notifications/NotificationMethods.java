@@ -169,6 +169,9 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
                 .filter(draft.rules::keeps)
                 .map(one -> withSummary(one, summaries))
                 .toList());
+    if (call.caller().proves(request.getUser())) {
+      notifications = call.ask(own, NotificationMapping.withPlacedPeople(notifications));
+    }
     return ListNotificationsResponse.newBuilder()
         .addAllNotifications(notifications)
         .addAllUsers(named(notifications, draft.details.users()))
@@ -250,11 +253,11 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
         .with(postings(news), news.size())
         .read(stretch)
         .as(reader -> reader.withoutMutedBy(rules.user()))
-        .map(
+        .flatMap(
             page ->
-                new Slice<>(
-                    page.entries().stream().map(plain).filter(rules::isPushed).toList(),
-                    page.next()));
+                NotificationMapping.withPlacedPeople(
+                        page.entries().stream().map(plain).filter(rules::isPushed).toList())
+                    .map(all -> new Slice<>(all, page.next())));
   }
 
   private static List<Posting> postings(TalkNews.Page news) {

@@ -204,6 +204,7 @@ public final class SheetMapping {
             .setDisplayName(row.getDisplayName())
             .addAllChoices(row.getChoicesList())
             .setIndex(row.getIndex())
+            .setBy(row.getBy())
             .addAllPeople(people(row.getClaimsList()))
             .setAway(row.getAbsencesCount() > 0)
             .setOutdated(isOutdated(sheet, row.getRevision(), options(row.getClaimsList())));
@@ -284,6 +285,7 @@ public final class SheetMapping {
               && nowMs < millis(sheet.getEvent().getStartTime());
       sheet
           .setOwnAnswer(results.getOwnAnswer())
+          .setOwnAnswerBy(results.getOwnAnswerBy())
           .setOwnRevision(results.getOwnRevision())
           .setOwnAnswerOutdated(
               isOutdated(sheet, results.getOwnRevision(), options(results.getOwnClaimsList())))

@@ -18,7 +18,7 @@ import parley.proto.v1.AnswerName;
 
 /**
  * The names of the people for whom a member answers. An answer holds only a name's id, so removing
- * its record erases it everywhere. For one attempt of one call, whose caller has her token.
+ * its record erases it everywhere. For one attempt of one call.
  */
 final class AnswerNames {
   private static final OwnRecords.Type<StoredName> TYPE =
@@ -35,9 +35,18 @@ final class AnswerNames {
   private final Map<Long, String> used = new LinkedHashMap<>();
 
   AnswerNames(Call call, NamedUser user, RandomGenerator random) {
+    this(() -> TYPE.open(call, user), random);
+  }
+
+  private AnswerNames(Supplier<OwnRecords<StoredName>> open, RandomGenerator random) {
     this.random = random;
-    records = Suppliers.memoize(() -> TYPE.open(call, user));
+    records = Suppliers.memoize(open::get);
     stored = Suppliers.memoize(() -> records.get().all());
+  }
+
+  /** Returns a member's names for an organizer, who may use them but must not see the list. */
+  static AnswerNames forOrganizer(Call call, NamedUser member, RandomGenerator random) {
+    return new AnswerNames(() -> TYPE.openAsOperator(call, member), random);
   }
 
   List<AnswerName> list() {

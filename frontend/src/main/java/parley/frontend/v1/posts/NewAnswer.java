@@ -9,6 +9,7 @@ import java.util.Set;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Principal;
 import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.i18n.SheetText;
@@ -16,6 +17,7 @@ import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.writing.PostChange;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.log.Poll;
@@ -67,6 +69,13 @@ record NewAnswer(Tally tally, List<Choice> choices) {
     }
   }
 
+  /** Takes the people of a {@linkplain #check checked} request, or else its choices. */
+  static NewAnswer of(Tally tally, AnswerSheetRequest request, AnswerNames names) {
+    return request.getPeopleCount() == 0
+        ? of(tally, request.getChoicesList())
+        : of(tally, request.getPeopleList(), names);
+  }
+
   /** Takes the options of a client that knows no people. Her people keep those that they have. */
   static NewAnswer of(Tally tally, List<Integer> options) {
     List<SheetClaim> before = tally.results().getOwnClaimsList();
@@ -83,8 +92,8 @@ record NewAnswer(Tally tally, List<Choice> choices) {
     return new NewAnswer(tally, choices);
   }
 
-  /** Takes the people of a {@linkplain #check checked} request. One without choices drops out. */
-  static NewAnswer of(Tally tally, List<Person> people, AnswerNames names) {
+  /** A person without choices drops out. */
+  private static NewAnswer of(Tally tally, List<Person> people, AnswerNames names) {
     Set<Long> ids = new HashSet<>();
     List<Choice> choices = new ArrayList<>();
     for (Person person : people.stream().filter(it -> it.getChoicesCount() > 0).toList()) {
@@ -120,7 +129,7 @@ record NewAnswer(Tally tally, List<Choice> choices) {
     }
     throw new InvalidInput(
         field + ".id",
-        "you have no name with the id %d: it may have been removed, so send the name"
+        "the member has no name with the id %d: it may have been removed, so send the name"
             .formatted(id));
   }
 
@@ -176,6 +185,21 @@ record NewAnswer(Tally tally, List<Choice> choices) {
 
   /** Sends an answer whose choices are valid. Returns false if the tally is outdated. */
   boolean maybeSend(Call call, NamedUser user, Expected expected) {
+    long endsMs = Math.max(tally.poll().endsMs(), backsOut() ? sheet().getEvent().getStartMs() : 0);
+    return maybeSend(call, Write.of(command(user.name(), "", endsMs)).expecting(expected));
+  }
+
+  /** Does the same for an organizer. The member never has an answer of which she is not told. */
+  boolean maybeSendFor(Call call, NamedUser organizer, String member, Command notice) {
+    if (choices.isEmpty()) {
+      long answer = tally.results().getOwnAnswer();
+      return tally.maybeChange(call, organizer, new PostChange.AnswerRemoval(member, answer));
+    }
+    Command answer = command(member, organizer.name(), tally.poll().closesMs());
+    return maybeSend(call, Write.of(answer, notice).by(Principal.OPERATOR).together());
+  }
+
+  private boolean maybeSend(Call call, Write write) {
     if (tally.results().getOwnAnswer() == 0) {
       call.requireRoom("answers");
     }
@@ -190,19 +214,19 @@ record NewAnswer(Tally tally, List<Choice> choices) {
                 "you can answer at most {limit} sheets at a time: withdraw an answer, or wait until"
                     + " one is final",
                 Command.Answer.PER_USER_MAX);
-    CommandResult result =
-        tally
-            .submit(call, Write.of(command(user.name())).expecting(expected))
-            .failWith(tooMany, Outcome.TOO_MANY);
+    CommandResult result = tally.submit(call, write).failWith(tooMany, Outcome.TOO_MANY);
     // Somebody has taken a place since the read, so whoever may wait tries again.
     boolean waitsNext = result.is(Outcome.OPTION_FULL) && added().stream().allMatch(this::mayWait);
-    return !waitsNext
-        && result
-            .failWith(
-                new ApiError(
-                    ErrorReason.OPTION_FULL, "an option has no free place: choose another one"),
-                Outcome.OPTION_FULL)
-            .checkOrConflict();
+    ApiError full =
+        sheet().getWaitingList()
+            ? new ApiError(
+                ErrorReason.OPTION_FULL,
+                "an option has no free place: join its waiting list with '{wait_field}', or choose"
+                    + " another one",
+                "people.may_wait")
+            : new ApiError(
+                ErrorReason.OPTION_FULL, "an option has no free place: choose another one");
+    return !waitsNext && result.failWith(full, Outcome.OPTION_FULL).checkOrConflict();
   }
 
   private Sheet sheet() {
@@ -214,7 +238,7 @@ record NewAnswer(Tally tally, List<Choice> choices) {
     return sheet().getWaitingList() && choice.mayWait || sheet().getPlaces(choice.option) == 0;
   }
 
-  private Command command(String user) {
+  private Command command(String user, String by, long endsMs) {
     Sheet sheet = sheet();
     List<Choice> withTickets = sheet.getWaitingList() ? choices : List.of();
     return new Command.Answer(
@@ -223,7 +247,7 @@ record NewAnswer(Tally tally, List<Choice> choices) {
         tally.post().index(),
         Lists.transform(choices, Choice::option),
         Lists.transform(choices, it -> sheet.getPlaces(it.option)),
-        Math.max(tally.poll().endsMs(), backsOut() ? sheet.getEvent().getStartMs() : 0),
+        endsMs,
         sheet.getRevision(),
         tally.results().getOwnAnswer(),
         tally.checkedIndex(),
@@ -232,6 +256,7 @@ record NewAnswer(Tally tally, List<Choice> choices) {
         Lists.transform(
             withTickets,
             it -> before(it).map(SheetClaim::getWaited).orElseGet(() -> it.mayWait && isFull(it))),
+        by,
         0);
   }
 

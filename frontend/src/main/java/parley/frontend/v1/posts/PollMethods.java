@@ -4,6 +4,7 @@ import java.util.List;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Principal;
 import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PostPlace;
@@ -11,7 +12,9 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.Precondition;
 import parley.log.TokenScope;
+import parley.proto.store.SheetAction;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetPollRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -76,7 +79,7 @@ public record PollMethods() {
     tally.requireOpen(call);
     tally.checkChoices(choices);
     if (tally.poll().sheet().isPresent()) {
-      return RefusedVotes.maybeAnswer(call, user, tally, choices);
+      return maybeAnswer(call, user, tally, choices);
     }
     PostPlace post = tally.post();
     Command vote =
@@ -92,5 +95,23 @@ public record PollMethods() {
         .submit(call, Write.of(vote))
         .failWith(repeated, CommandResult.Kind.DUPLICATE)
         .checkOrConflict();
+  }
+
+  /** Also notifies a voter who gets no place, because some apps hide the error. */
+  private static boolean maybeAnswer(
+      Call call, NamedUser user, Tally tally, List<Integer> choices) {
+    try {
+      return NewAnswer.of(tally, choices).maybeSend(call, user, Precondition.ANY_STATE);
+    } catch (ApiError e) {
+      PostPlace post = tally.post();
+      var action = SheetAction.newBuilder().setRefused(SheetAction.Bare.getDefaultInstance());
+      Command notice =
+          new Command.SheetWork(post.author(), post.index(), action, 0)
+              .telling(List.of(user.name()));
+      if (e.reason() == ErrorReason.OPTION_FULL && call.services().writer().isKnown(notice)) {
+        call.submit(Write.of(notice).by(Principal.OPERATOR).in(post.group()));
+      }
+      throw e;
+    }
   }
 }

@@ -199,6 +199,7 @@ public record SeasonMethods(RandomGenerator random) {
       own.addRowsBuilder()
           .setUser(user.name())
           .setIndex(results.getOwnAnswer())
+          .setBy(results.getOwnAnswerBy())
           .setRevision(results.getOwnRevision())
           .addAllChoices(results.getOwnChoicesList())
           .addAllClaims(results.getOwnClaimsList());

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
@@ -17,6 +18,7 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.writing.PostChange;
+import parley.log.EntryCodec;
 import parley.log.Precondition;
 import parley.log.TokenScope;
 import parley.proto.store.Expected;
@@ -94,16 +96,16 @@ public record SheetMethods(RandomGenerator random) {
         "choices",
         "per answer");
     NewAnswer.check(request);
+    if (!request.getMember().isEmpty() && !request.getMember().equals(user.name())) {
+      return answerFor(call, user, call.user("member", request.getMember()), request);
+    }
     while (true) {
       Tally tally = read(call, user, request.getIndex());
       Poll present = tally.encode(call, user.name());
       AnswerNames names = new AnswerNames(call, user, random);
-      NewAnswer answer =
-          request.getPeopleCount() == 0
-              ? NewAnswer.of(tally, request.getChoicesList())
-              : NewAnswer.of(tally, request.getPeopleList(), names);
+      NewAnswer answer = NewAnswer.of(tally, request, names);
       boolean confirms =
-          present.getSheet().getOwnAnswerOutdated()
+          (present.getSheet().getOwnAnswerOutdated() || !tally.results().getOwnAnswerBy().isEmpty())
               && present.getSheet().getMayWithdraw()
               && request.getReplaces() == tally.results().getOwnAnswer();
       // This comes first, so that a late retry learns that it counted.
@@ -113,19 +115,66 @@ public record SheetMethods(RandomGenerator random) {
       if (!present.getSheet().getMayWithdraw() || !answer.backsOut()) {
         tally.requireOpen(call);
       }
-      if (request.getPeopleCount() == 0 && request.getChoicesCount() > 0) {
-        tally.checkChoices(request.getChoicesList().stream().sorted().toList());
-      }
-      if (request.getReplaces() != tally.results().getOwnAnswer()) {
-        throw conflict();
-      }
-      Expected expected =
-          request.getKeepIfOthersWait() ? answer.requireNobodyWaits() : Precondition.ANY_STATE;
-      names.keepFor(tally.post().index());
+      Expected expected = prepare(answer, request, names);
       if (answer.maybeSend(call, user, expected)) {
         return Tally.current(call, tally.post().index(), user.name());
       }
     }
+  }
+
+  private Poll answerFor(Call call, NamedUser user, NamedUser member, AnswerSheetRequest request) {
+    call.requireFormat(EntryCodec.TRANSACTION_FORMAT);
+    while (true) {
+      Tally tally = read(call, user, request.getIndex());
+      Poll present = tally.encode(call, user.name());
+      SheetReply.Row row = rowOf(call, member, tally.post().index());
+      if (tally.isFinal(call) || tally.poll().isCancelled()) {
+        throw tally.ended();
+      }
+      AnswerNames names = AnswerNames.forOrganizer(call, member, random);
+      NewAnswer answer = NewAnswer.of(tally.withAnswer(row), request, names);
+      boolean confirms =
+          SheetMapping.encode(row, present.getSheet()).getOutdated()
+              && request.getReplaces() == row.getIndex();
+      if (answer.changesNothing() && !confirms) {
+        return present;
+      }
+      // This refuses an organizer who may not write there, before she stores a name.
+      Write notice = tally.write(call, user, new PostChange.AnswerGiven(member.name()));
+      prepare(answer, request, names);
+      if (answer.maybeSendFor(call, user, member.name(), notice.commands().get(0))) {
+        return Tally.current(call, tally.post().index(), user.name());
+      }
+    }
+  }
+
+  private static SheetReply.Row rowOf(Call call, NamedUser member, long post) {
+    var which = SheetRequest.newBuilder().setPart(SheetRequest.Part.MEMBER).setLimit(1);
+    SheetReply found = call.ask(Lookup.sheets(which.setIndex(post).setMember(member.name())));
+    if (found.getForbidden()) {
+      throw authorOnly("answer for a member");
+    } else if (found.getRowsCount() == 0) {
+      throw new InvalidInput(
+          "member",
+          "you can't answer for %s: choose a member of the sign-up's group who could answer herself"
+              .formatted(ApiError.quote(member.name())));
+    }
+    return found.getRows(0);
+  }
+
+  /** Checks what depends on the sheet, and stores the names. Returns the state to expect. */
+  private static Expected prepare(NewAnswer answer, AnswerSheetRequest request, AnswerNames names) {
+    Tally tally = answer.tally();
+    if (request.getChoicesCount() > 0) {
+      tally.checkChoices(request.getChoicesList().stream().sorted().toList());
+    }
+    if (request.getReplaces() != tally.results().getOwnAnswer()) {
+      throw conflict();
+    }
+    Expected expected =
+        request.getKeepIfOthersWait() ? answer.requireNobodyWaits() : Precondition.ANY_STATE;
+    names.keepFor(tally.post().index());
+    return expected;
   }
 
   static ApiError conflict() {

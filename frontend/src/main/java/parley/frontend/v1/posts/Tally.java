@@ -23,6 +23,7 @@ import parley.log.Outcome;
 import parley.log.Poll;
 import parley.proto.store.PollResults;
 import parley.proto.store.Sheet;
+import parley.proto.store.SheetReply;
 import parley.proto.v1.ErrorReason;
 
 /** A poll or a sign-up sheet as its caller reads it, with all votes up to {@code checkedIndex}. */
@@ -69,6 +70,17 @@ record Tally(
     return Poll.in(post)
         .filter(poll -> results != null)
         .map(poll -> new Tally(found.post(index), post, poll, results, asOf));
+  }
+
+  /** Returns the same tally with a member's answer in place of the caller's own. */
+  Tally withAnswer(SheetReply.Row row) {
+    PollResults.Builder hers =
+        results.toBuilder()
+            .setOwnAnswer(row.getIndex())
+            .setOwnRevision(row.getRevision())
+            .clearOwnClaims()
+            .addAllOwnClaims(row.getClaimsList());
+    return new Tally(post, content, poll, hers.build(), checkedIndex);
   }
 
   Sheet sheet() {

@@ -183,6 +183,15 @@ public record ScheduleMethods(PersonalRulesCache personal) {
           "the poll would end after the year 9999: choose a time before {}",
           Instant.ofEpochMilli(LAST_MS).minusMillis(pending.more().poll().orElseThrow().endsMs()));
     }
+    long startMs =
+        Poll.in(post).flatMap(Poll::sheet).map(it -> it.getEvent().getStartMs()).orElse(0L);
+    if (startMs != 0 && startMs <= pending.dueMs() && !Poll.isDraft(pending.dueMs())) {
+      throw new InvalidInput(
+          "publish_time",
+          ErrorReason.INVALID_PUBLISH_TIME,
+          "the sign-up's event starts at {start}: publish it before that",
+          Instant.ofEpochMilli(startMs));
+    }
     Destination to = pending.destination();
     Outcome outcome = PostingRights.predict(call, pending.author(), to, pending.more().isReply());
     Optional<Verdict> refusal =

@@ -14,7 +14,7 @@ import parley.proto.store.SheetRequest;
 
 /**
  * Sends the next step of a sign-up sheet: a batch of notifications, its closing or its release. The
- * replica finds the step, and the log has the progress.
+ * replica's planner decides the step, and the log has the progress.
  */
 record SheetTask(long post, ClockTrust clock) implements TimedTask {
   /** Keeps a step that the log refuses from being sent in a tight loop. */
@@ -51,17 +51,13 @@ record SheetTask(long post, ClockTrust clock) implements TimedTask {
   }
 
   private Map<TimedTask, Long> send(HostSteps host, int usersMax) {
-    SheetReply next = host.ask(Lookup.sheet(post, SheetRequest.Part.STEP, 0, usersMax));
+    var which = SheetRequest.newBuilder().setPart(SheetRequest.Part.STEP).setIndex(post);
+    SheetReply next =
+        host.ask(Lookup.sheets(which.setLimit(usersMax).setClockWaitMs(clock.remainingMs())));
     if (!next.hasStep()) {
       return next.getDueMs() == 0 ? Map.of() : Map.of(this, next.getDueMs());
     }
     Entry step = EntryCodec.entry(next.getStep());
-    long waitMs = clock.remainingMs();
-    if (waitMs > 0
-        && ((Command.Step) step.command()).action().hasClose()
-        && !next.getFinalByHand()) {
-      return Map.of(this, host.nowMs() + waitMs);
-    }
     // Long names can exceed batch.bytes.max.
     if (usersMax > 1 && !host.fits(step.group(), step.command())) {
       return send(host, usersMax / 2);

@@ -12,8 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Principal;
 import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Queries;
@@ -37,6 +39,7 @@ public final class OwnRecords<T extends Message> {
   private final Call call;
   private final NamedUser owner;
   private final Type<T> type;
+  private final Supplier<Principal> sender;
 
   /**
    * A kind of records with the type of its values.
@@ -63,7 +66,12 @@ public final class OwnRecords<T extends Message> {
     public OwnRecords<T> open(Call call, NamedUser owner) {
       call.sync();
       call.requireActingAs(owner);
-      return new OwnRecords<>(call, owner, this);
+      return new OwnRecords<>(call, owner, this, call::caller);
+    }
+
+    /** Opens another user's records. The handler has checked that its caller may change them. */
+    public OwnRecords<T> openAsOperator(Call call, NamedUser owner) {
+      return new OwnRecords<>(call, owner, this, () -> Principal.OPERATOR);
     }
 
     /** See {@link StoredValues#decode}. */
@@ -72,7 +80,8 @@ public final class OwnRecords<T extends Message> {
     }
   }
 
-  private OwnRecords(Call call, NamedUser owner, Type<T> type) {
+  private OwnRecords(Call call, NamedUser owner, Type<T> type, Supplier<Principal> sender) {
+    this.sender = sender;
     this.call = call;
     this.owner = owner;
     this.type = type;
@@ -80,7 +89,7 @@ public final class OwnRecords<T extends Message> {
 
   /** Returns the same owner's records of another kind. */
   public <U extends Message> OwnRecords<U> of(Type<U> other) {
-    return new OwnRecords<>(call, owner, other);
+    return new OwnRecords<>(call, owner, other, sender);
   }
 
   /** Returns all values by key, the least recently written first. */
@@ -177,7 +186,7 @@ public final class OwnRecords<T extends Message> {
   }
 
   private boolean drop(long key, long replaces) {
-    return call.submit(type.kind.drop(owner.name(), key, replaces))
+    return call.submit(Write.of(type.kind.drop(owner.name(), key, replaces)).by(sender.get()))
         .failWith(CallError.noUser(owner), Outcome.INVALID_USER)
         .checkOrConflict();
   }
@@ -199,7 +208,8 @@ public final class OwnRecords<T extends Message> {
             "you can have at most {limit} {}: remove one first",
             kind.limit(),
             type.plural);
-    return call.submit(Write.of(kind.put(owner.name(), key, value, replaces)).sizedBy(field))
+    return call.submit(
+            Write.of(kind.put(owner.name(), key, value, replaces)).by(sender.get()).sizedBy(field))
         .failWith(tooMany, Outcome.TOO_MANY)
         .failWith(CallError.noUser(owner), Outcome.INVALID_USER)
         .checkOrConflict();

@@ -21,6 +21,9 @@ public sealed interface PostChange {
   /** Removes the answer at an index, and notifies its owner. It needs the rights of an edit. */
   record AnswerRemoval(String owner, long answer) implements PostChange {}
 
+  /** Tells a member that an organizer answers for her. It needs the rights of an edit. */
+  record AnswerGiven(String owner) implements PostChange {}
+
   /** Ends or cancels a sheet. This adds no words, so its organizers may always do it. */
   record End(Poll ended) implements PostChange {}
 }

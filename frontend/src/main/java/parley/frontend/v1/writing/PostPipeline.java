@@ -301,6 +301,9 @@ public record PostPipeline(
     if (change instanceof PostChange.AnswerRemoval removal) {
       action.getRemoveBuilder().setAnswer(removal.answer());
       step = new SheetWork(author, found.index(), action, 0).telling(List.of(removal.owner()));
+    } else if (change instanceof PostChange.AnswerGiven given) {
+      action.getAnsweredBuilder();
+      step = new SheetWork(author, found.index(), action, 0).telling(List.of(given.owner()));
     } else {
       call.requireRoom("reminders");
       action.getRemindBuilder().setAskedMs(call.services().time().nowMs());

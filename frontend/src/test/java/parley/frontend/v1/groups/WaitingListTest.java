@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Simulation;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.SheetText;
 import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.RecordKind;
@@ -263,6 +265,54 @@ class WaitingListTest {
 
     assertThatThrownBy(() -> answer(cy, fields)).hasMessageStartingWith("INVALID_ARGUMENT");
     assertThat(store.index()).isEqualTo(before);
+  }
+
+  private void askForEventAt(int hour) {
+    ask("event { start_time { seconds: %d } }".formatted(START_S + hour * HOUR_S));
+  }
+
+  @Test
+  void nobodyIsToldOfAPlaceAfterTheEventHasBegun() {
+    askForEventAt(80);
+    long noShow = drive(cy).getSheet().getOwnAnswer();
+    List.of(bob, dee).forEach(this::drive);
+    reach(83);
+
+    call(ann, ParleyGrpc.getRemoveSheetAnswerMethod(), "answer: " + noShow);
+
+    assertThat(notices(dee, Notification.Kind.SHEET_PLACE_GIVEN)).isZero();
+    assertThat(notices(bob, Notification.Kind.SHEET_PLACE_FREED)).isZero();
+  }
+
+  @Test
+  void theAuthorLearnsOfALateDropoutAlthoughSomebodyMovesUp() {
+    askForEventAt(80);
+    List.of(ann, cy, dee).forEach(this::drive);
+    reach(73);
+
+    answer(cy, "");
+
+    assertThat(notices(dee, Notification.Kind.SHEET_PLACE_GIVEN)).isOne();
+    assertThat(notices(bob, Notification.Kind.SHEET_PLACE_FREED)).isOne();
+    Notification told =
+        bob.call(
+                ParleyGrpc.getListNotificationsMethod(),
+                "user: ME known_kinds: 'SHEET_PLACE_FREED' kinds: SHEET_PLACE_FREED")
+            .getNotifications(0);
+    assertThat(SheetText.withSubjects(SheetText.vacancy(told), told).in(Language.ENGLISH))
+        .isEqualTo("Somebody withdrew an answer from your sign-up · Drive");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"36, 0", "39, 1"})
+  void aRefusedVoterIsToldOnceTheLogHasTheFormat(int format, int expected) {
+    store.setFormat(format);
+    ask("");
+    List.of(ann, bob).forEach(this::drive);
+
+    assertThatThrownBy(() -> call(cy, ParleyGrpc.getVoteMethod(), "choices: 0"))
+        .hasMessageContaining("join its waiting list");
+    assertThat(notices(cy, Notification.Kind.SHEET_REMINDER)).isEqualTo(expected);
   }
 
   @Test

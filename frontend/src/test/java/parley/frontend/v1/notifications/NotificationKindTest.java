@@ -40,7 +40,7 @@ class NotificationKindTest {
     action.setField(field, action.getField(field));
     Posting step =
         Posting.other(2, GroupRef.NONE, new SheetWork("ann", 1, action, 0), Optional.empty());
-    assertThat(NotificationKind.of(step, "bob").kind().name()).startsWith("SHEET_");
+    assertThat(NotificationKind.of(step, "bob").kind().name()).matches("(SHEET|SERIES)_.*");
   }
 
   @Test

@@ -52,7 +52,8 @@ public record SheetRules(Users users, Accounts accounts, Blocks blocks, Posts po
               answer.choices().isEmpty() ? List.of() : at.inForce(),
               sheet.own().isEmpty()
                   ? List.of()
-                  : sheet.withoutOwnAnswer(answer.choices(), answer.name()));
+                  : sheet.withoutOwnAnswer(
+                      answer.choices(), answer.by().isEmpty() ? answer.name() : answer.by()));
         });
   }
 

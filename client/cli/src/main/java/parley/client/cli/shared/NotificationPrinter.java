@@ -66,7 +66,13 @@ public record NotificationPrinter(PostPrinter posts) {
           case SHEET_ANSWER_REMOVED -> organizer + " has removed your answer";
           case SHEET_PLACE_FREED -> "a place has become free on your sign-up";
           case SHEET_DELETED -> "a sign-up by " + user + " that you answered was deleted";
-          case SHEET_PLACE_GIVEN -> "you got a place from the waiting list";
+          case SHEET_PLACE_GIVEN ->
+              "you got a place from the waiting list"
+                  + (details.placesGiven().isEmpty()
+                      ? ""
+                      : " (" + String.join(", ", details.placesGiven()) + ")");
+          case SHEET_ANSWER_GIVEN -> organizer + " has answered a sign-up for you";
+          case SERIES_CHANGED -> organizer + " has changed dates of a series in " + details.group();
           case SERIES_STOPPED -> "can no longer post, so a series has stopped";
           case SERVER_HEALTH ->
               details.problems().isEmpty()
