@@ -62,6 +62,8 @@ class EveryViewIT extends SingleHost {
           List.of("documentView"),
           "only the sheets of posts, which upcoming.test.js changes",
           List.of("upcomingView"),
+          "only the answers of a series",
+          List.of("tableView"),
           "only the copy that a report keeps of a post",
           List.of("communityView"),
           "the hosts",

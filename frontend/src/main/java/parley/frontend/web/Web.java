@@ -77,6 +77,7 @@ public final class Web implements AutoCloseable {
           "/scheduled",
           "/drafts",
           "/upcoming",
+          "/series/{id}",
           "/tags/{name}",
           "/community",
           "/privacy",

@@ -40,6 +40,15 @@ function duration(seconds) {
  * @param {Record<string, string>} metadata
  */
 export function explain(reason, metadata) {
+  const detail = causeOf(reason, metadata);
+  // A change to several dates of a series names the one that refuses it.
+  const subject =
+    metadata.date && new Date(metadata.date).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' });
+  return detail && subject ? t('{subject}: {detail}', { subject, detail }) : detail;
+}
+
+/** @param {string | undefined} reason @param {Record<string, string>} metadata */
+function causeOf(reason, metadata) {
   const { name, group, tag, character, seconds } = metadata;
   const limit = Number(metadata.limit);
   switch (reason) {
@@ -332,7 +341,26 @@ export function explain(reason, metadata) {
         count: Number(metadata.count),
       });
     case 'SERIES_NOT_FOUND':
-      return t('This series has ended. You can still change a posted date on its post.');
+      return t('This series no longer exists. Its posted dates stay.');
+    case 'DATE_IN_PAST':
+      return t('The start is in the past. Choose a later one.');
+    case 'DATE_TOO_FAR':
+      return t('A date can move at most {limit} days from its regular start.', { limit });
+    case 'DATE_AFTER_LAST_DAY':
+      return t('This date would be after the last day of the series. Choose a later last day.');
+    case 'DATE_TAKEN':
+      return t('Another date starts at the same time. Choose another time, or skip that date first.');
+    case 'DEADLINE_AFTER_START':
+      return t('The deadline would be after the start. Choose an earlier deadline.');
+    case 'DEADLINE_BEFORE_POST':
+      return t('The deadline would be before the date is posted. Choose a later deadline.');
+    case 'TIME_ZONE_MISMATCH':
+      return t(
+        'This device and the server disagree about the time zone {zone}. Update your device, or tell the person who runs the server.',
+        { zone: metadata.zone },
+      );
+    case 'AUTHOR_CANNOT_POST':
+      return t('The series can’t go on, because {name} can’t post in the group.', { name });
     case 'SHEET_TOO_LONG':
       return t('Old posts are deleted here, so a sign-up can last at most {limit} days.', { limit });
     case 'SHEET_AUTHOR_ONLY':

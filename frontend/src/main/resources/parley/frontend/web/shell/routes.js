@@ -60,6 +60,7 @@ const followers = onDemand(() => import('../features/people/followers.js'));
 const drafts = onDemand(() => import('../features/drafts/view.js'));
 const scheduled = onDemand(() => import('../features/scheduled/view.js'));
 const upcoming = onDemand(() => import('../features/upcoming/view.js'));
+const seriesTable = onDemand(() => import('../features/upcoming/table.js'));
 const search = onDemand(() => import('../features/search/view.js'));
 const directory = onDemand(() => import('../features/group/directory.js'));
 const firstRun = onDemand(() => import('../features/first-run/view.js'));
@@ -136,6 +137,7 @@ export const ROUTES = [
   route('/drafts', drafts, 'draftsView', MEMBER),
   route('/scheduled', scheduled, 'scheduledView', MEMBER),
   route('/upcoming', upcoming, 'upcomingView', MEMBER),
+  route('/series/(?<id>\\d+)', seriesTable, 'tableView', MEMBER),
   route('/search', search, 'searchView'),
   route('/people', people, 'peopleView'),
   route('/welcome', firstRun, 'firstRunView', MEMBER),

@@ -6,7 +6,7 @@ import { PollState } from './ballot.js';
 import { polls } from './posts.js';
 import { Table } from './table.js';
 
-/** @typedef {{user: string, displayName?: string, choices?: number[], time?: string, index?: string, outdated?: boolean, people?: Person[]}} Answer */
+/** @typedef {{user: string, displayName?: string, choices?: number[], time?: string, index?: string, outdated?: boolean, by?: string, away?: boolean, people?: Person[]}} Answer */
 /** @typedef {{id?: string, name?: string, choices?: number[], waiting?: {option?: number, position?: number}[], mayWait?: boolean}} Person Without an id and a name, the member herself. */
 
 const ANSWERS_MAX = 10_000;
@@ -165,13 +165,7 @@ export class SheetState extends PollState {
    */
   async answer(all, conditions) {
     const { severalPeople, waitingList } = this.poll.sheet;
-    const people = all
-      .map(it => ({
-        ...(hasId(it) ? { id: it.id } : { name: it.name || undefined }),
-        choices: choicesOf(it),
-        mayWait: (waitingList && it.mayWait) || undefined,
-      }))
-      .filter(({ choices }) => choices.length);
+    const people = this.#encode(all);
     const body = severalPeople || waitingList ? { people } : { choices: people[0]?.choices ?? [] };
     const choices = all.flatMap(person => addedChoices(person, this.people));
     this.#failed = undefined;
@@ -183,6 +177,22 @@ export class SheetState extends PollState {
       }
       throw error;
     });
+  }
+
+  /** Replaces a member's answer, as an organizer. @param {string} member @param {Person[]} all @param {string} [replaces] */
+  answerFor(member, all, replaces) {
+    return this.write('PUT', path`/sheet/answers/${this.reader}`, { member, people: this.#encode(all), replaces });
+  }
+
+  /** @param {Person[]} all */
+  #encode(all) {
+    return all
+      .map(it => ({
+        ...(hasId(it) ? { id: it.id } : { name: it.name || undefined }),
+        choices: choicesOf(it),
+        mayWait: (this.poll.sheet.waitingList && it.mayWait) || undefined,
+      }))
+      .filter(({ choices }) => choices.length);
   }
 
   /** @param {object} change fields of an UpdateSheetRequest */

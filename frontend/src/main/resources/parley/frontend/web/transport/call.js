@@ -243,11 +243,11 @@ export const newRequestId = () => crypto.getRandomValues(new Uint32Array(4)).joi
 /** Resolves with nothing if a call finds nothing, which an earlier attempt may have removed. @param {Promise<any>} answer */
 export const unlessGone = answer => answer.catch(error => (error.status === 404 ? undefined : Promise.reject(error)));
 
-/** Yields all pages of a list. @param {string} address @param {Record<string, unknown>} [parameters] */
-export async function* pages(address, parameters) {
+/** Yields all pages of a list. A size of 0 is not sent. @param {string} address @param {Record<string, unknown>} [parameters] */
+export async function* pages(address, parameters, pageSize = 1_000) {
   let pageToken = '';
   do {
-    const page = await call('GET', address + query({ ...parameters, pageSize: 1_000, pageToken }));
+    const page = await call('GET', address + query({ ...parameters, pageSize, pageToken }));
     yield page;
     pageToken = page.nextPageToken;
   } while (pageToken);

@@ -1,6 +1,6 @@
 /** Creates the lines of notifications. Many likes of one post are one line: "bob, carol and 98 others like your post". */
 import { follow } from '../../base/follow.js';
-import { dayOf, textOf } from '../../base/text.js';
+import { dayOf, textOf, until } from '../../base/text.js';
 import { list, rich, t } from '../../i18n/translate.js';
 import { community, isOperator } from '../../store/community.js';
 import { groupNamed, titleOf } from '../../store/groups.js';
@@ -18,7 +18,7 @@ import { isInUse, mustLeave, postElement } from '../post/post.js';
 import { describe } from '../sheet/changes.js';
 import { requestsElement } from './follow-requests.js';
 
-/** @typedef {{kind: string, index: string, user: string, about: string, group: string, post: import('../../store/posts.js').Entry, rule?: number, time?: string, sheetChanges?: import('../sheet/changes.js').Change[], freedOptions?: number[], problems?: string[]}} Notice */
+/** @typedef {{kind: string, index: string, user: string, about: string, group: string, post: import('../../store/posts.js').Entry, rule?: number, time?: string, sheetChanges?: import('../sheet/changes.js').Change[], freedOptions?: number[], placedPeople?: import('../../store/sheet.js').Person[], dates?: {added?: number, moved?: number, removed?: number, firstTime?: string}, problems?: string[]}} Notice */
 /** @typedef {Notice & {users: Set<string>, at: number, draw?: () => void}} Line The newest notification of a line, and all its people. */
 /** @typedef {(Node | string)[]} Words */
 
@@ -105,6 +105,11 @@ const OFFICIAL = {
       group: titleOf(groupNamed(group)),
     }),
   ],
+  SERIES_CHANGED: notification => [
+    'calendar',
+    `${groupAddress(notification.group)}?show=events`,
+    seriesWords(notification),
+  ],
   SERVER_HEALTH: ({ problems }) =>
     problems?.length
       ? ['warning', '/cluster', t('The server needs attention')]
@@ -138,9 +143,23 @@ const ABOUT_POLLS = {
   SHEET_CHANGED: name => ['poll', rich('{name} changed a sign-up', { name })],
   SHEET_CANCELLED: name => ['remove', rich('{name} cancelled a sign-up', { name })],
   SHEET_ANSWER_REMOVED: name => ['remove', rich('{name} removed your answer from a sign-up', { name })],
+  SHEET_ANSWER_GIVEN: name => ['check', rich('{name} answered a sign-up for you', { name })],
   SHEET_PLACE_GIVEN: () => ['check', t('You got a place from the waiting list')],
   SHEET_PLACE_FREED: (_, notification) => ['people', vacancyWords(notification)],
 };
+
+/** @param {Notice} notification */
+function seriesWords({ group, dates: { added, moved, removed, firstTime } = {} }) {
+  return [
+    t('Dates in {group} have changed', { group: titleOf(groupNamed(group)) }),
+    added && t('dates|Added: {count}', { count: added }),
+    moved && t('dates|Moved: {count}', { count: moved }),
+    removed && t('dates|Removed: {count}', { count: removed }),
+    firstTime && t('First date: {time}', { time: until(firstTime) }),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+}
 
 /** An option without a limit has no place that could become free. @param {Notice} notification */
 function vacancyWords({ post, freedOptions }) {
@@ -151,12 +170,15 @@ function vacancyWords({ post, freedOptions }) {
 }
 
 /** Returns the changes or options that a notification names, unless a content warning hides them. @param {Notice} notification */
-function sheetSubjects({ post, sheetChanges = [], freedOptions = [] }) {
+function sheetSubjects({ post, sheetChanges = [], freedOptions = [], placedPeople = [] }) {
   const { poll, warning } = postOf(post);
   const option = (position = 0) => poll?.options[position].text ?? '';
   const subjects = [
     ...sheetChanges.map(it => describe(it, option(it.option))[0]),
     ...freedOptions.map(it => option(it)),
+    ...placedPeople.flatMap(({ name, choices = [] }) =>
+      choices.map(it => (name ? t('{subject}: {detail}', { subject: name, detail: option(it) }) : option(it))),
+    ),
   ];
   return warning ? [] : subjects.flatMap(subject => [' · ', h('bdi', {}, subject)]);
 }

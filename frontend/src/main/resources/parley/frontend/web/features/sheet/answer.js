@@ -3,7 +3,6 @@ import { onChange } from '../../base/follow.js';
 import { t } from '../../i18n/translate.js';
 import { addedChoices } from '../../store/sheet.js';
 import { ask } from '../../widgets/dialog.js';
-import { h } from '../../widgets/dom.js';
 import { guard, review } from '../../widgets/unsaved.js';
 
 /** @typedef {import('../../store/sheet.js').SheetState} SheetState */
@@ -40,19 +39,30 @@ export const answer = (state, plan) =>
   state.inTurn(async () => {
     const people = plan();
     const { replaces } = state;
+    /** @param {any} error */
+    async function offerWaiting(error) {
+      if (!(error.reason === 'OPTION_FULL' && state.poll.sheet.waitingList && state.isOpen)) {
+        throw error;
+      }
+      state.selected = state.held;
+      const waiting = people.map(person => ({ ...person, mayWait: true }));
+      const lines = [t('Somebody else has just taken the last place.'), lossOf(state, waiting)];
+      const title = t('Join the waiting list');
+      await ask(title, lines, title, () => state.answer(waiting, { replaces }), 'primary');
+    }
+    const send = (conditions = {}) => state.answer(people, { replaces, ...conditions }).catch(offerWaiting);
     /** @param {string} loss */
     async function confirm(loss) {
-      const send = () => state.answer(people, { replaces });
-      if (!(await ask(t('Give up your place?'), [h('p', {}, loss)], t('Give up place'), send)) && !state.failure) {
+      if (!(await ask(t('Give up your place?'), [loss], t('Give up place'), () => send())) && !state.failure) {
         state.selected = state.held;
       }
     }
     const loss = lossOf(state, people);
     await (loss
       ? confirm(loss)
-      : state
-          .answer(people, { replaces, keepIfOthersWait: true })
-          .catch(error => (error.reason === 'STATE_CHANGED' ? confirm(othersWait()) : Promise.reject(error))));
+      : send({ keepIfOthersWait: true }).catch(error =>
+          error.reason === 'STATE_CHANGED' ? confirm(othersWait()) : Promise.reject(error),
+        ));
   });
 
 /** Asks before the reader leaves an answer that is not saved. @template {Element} E @param {E} element @param {SheetState} state */

@@ -21,6 +21,20 @@ export const personName = ({ id, name }) => name || (hasId({ id }) ? t('Name rem
 /** @param {number} [position] none once the sheet is final */
 export const waitingText = position => (position ? t('Waiting list: no. {position}', { position }) : t('Waiting list'));
 
+/** @param {boolean} mayWait */
+export const fullText = mayWait => (mayWait ? t('Join the waiting list') : t('seats|Full'));
+
+/** @param {string} [by] the organizer who has given an answer */
+export const enteredText = by => (by ? t('Entered by {name}', { name: `@${by}` }) : '');
+
+/** The host's own sentence is longer, and in the language of the post. @param {{names: string}} sheet */
+export const noticeText = ({ names }) =>
+  names === 'AUTHOR'
+    ? t('The author sees your name.')
+    : names === 'ORGANIZERS'
+      ? t('The organizers see your name.')
+      : t('Signed-in readers see your name.');
+
 /** Returns the people to offer, with their answers. Their order does not depend on these. @param {SheetState} state */
 function offeredPeople({ people, poll, isOpen }) {
   const offered = [...(poll.sheet.severalPeople ? knownNames() : []), {}];
@@ -49,11 +63,7 @@ function optionButton(state, person, position) {
   const waiting = person.waiting?.find(({ option = 0 }) => option === position);
   const isFull = !isHeld && state.isFull(position);
   const mayWait = isFull && state.poll.sheet.waitingList && state.isOpen;
-  const note = waiting
-    ? waitingText(waiting.position)
-    : mayWait
-      ? t('Join the waiting list')
-      : isFull && t('seats|Full');
+  const note = waiting ? waitingText(waiting.position) : isFull && fullText(mayWait);
   const disabled = isHeld ? !state.mayWithdraw : (isFull && !mayWait) || !state.mayToggle(position, held);
   const text = h('span', {}, h('bdi', {}, state.poll.options[position].text), note && h('small', {}, note));
   return actionButton(

@@ -1,5 +1,5 @@
 /**
- * The dialog in which an organizer corrects a sign-up sheet. It sends only what she has changed.
+ * The dialog in which an organizer corrects a sign-up sheet, or dates of a series. It sends only what she has changed.
  *
  * After a conflict, saving again keeps the other organizer's changes to other fields.
  */
@@ -15,7 +15,7 @@ import { endField, eventFields } from './event.js';
 import { drawPlaces, placesIn, placesProblem, reminderSwitch } from './fields.js';
 
 /** @param {import('../../store/ballot.js').Option[]} options */
-export function optionFields(options) {
+function optionFields(options) {
   const list = h('ol');
   const add = addOptionButton(() => addRow().focus());
   const places = options.map(option => option.places ?? 0);
@@ -53,18 +53,30 @@ export function optionFields(options) {
   return { element: h('div', { class: 'poll-editor' }, list, h('div', {}, add)), problem, markTaken, changes };
 }
 
-/** @param {import('../../store/sheet.js').SheetState} state @param {import('../post/parts.js').Content} post */
-export function correct(state, post) {
-  const shown = state.poll;
-  const { endedEarly } = shown.sheet;
-  const text = h('textarea', { name: 'text', rows: '3', dir: 'auto' }, textOf(post));
-  const event = eventFields(shown.sheet.event);
-  const end = endedEarly ? undefined : endField(event.start, shown.endTime);
+/** @typedef {import('./event.js').SheetEvent} SheetEvent */
+/** @typedef {import('../../store/ballot.js').Option} Option */
+
+/**
+ * @typedef {object} Correction
+ * @property {{text?: string, event?: SheetEvent, options: Option[], endTime?: string, reminds?: boolean}} shown
+ *   without a text, an end or a reminder, the dialog lacks that field
+ * @property {(start: HTMLInputElement, time: string) => ReturnType<typeof import('./event.js').deadlineField>} endField
+ * @property {(string | false)[]} notes
+ * @property {() => Option[]} options as they are by now
+ * @property {(change: Record<string, any>, moved: SheetEvent) => Promise<unknown>} save gets the changed fields, and those
+ *   of the event. After an EDIT_CONFLICT, it must be ready for another attempt
+ */
+
+/** @param {string} title @param {Correction} correction */
+export function openCorrection(title, correction) {
+  const { shown } = correction;
+  const text = h('textarea', { name: 'text', rows: '3', dir: 'auto' }, shown.text);
+  const event = eventFields(shown.event);
+  const end = shown.endTime ? correction.endField(event.start, shown.endTime) : undefined;
   const options = optionFields(shown.options);
-  const reminder = reminderSwitch(Boolean(shown.sheet.reminds));
+  const reminder = reminderSwitch(Boolean(shown.reminds));
   const read = () => ({ text: text.value, endTime: end?.read(), reminds: reminder.firstChild.checked });
   const before = { ...read(), event: event.read() };
-  let replaced = shown;
 
   /** Moves to the marked field. The form cannot find it, because all rows have the same names. @param {string} message */
   function refusal(message) {
@@ -79,38 +91,61 @@ export function correct(state, post) {
       throw refusal(problem);
     }
     const moved = changesOf(event.read(), before.event);
-    Object.assign(change, options.changes(replaced.options.length));
+    Object.assign(change, options.changes(correction.options().length));
     if (!Object.keys({ ...change, ...moved }).length) {
       return;
     }
     try {
-      await state.update({
-        // Without an end, the host could move it along with the event, although the form shows otherwise.
-        endTime: end && 'startTime' in moved ? replaced.endTime : undefined,
-        ...change,
-        event: Object.keys(moved).length ? { ...replaced.sheet.event, ...moved } : undefined,
-        replaces: replaced.sheet.revision ?? 0,
-      });
+      await correction.save(change, moved);
     } catch (/** @type {any} */ error) {
       if (error.reason === 'PLACES_TAKEN') {
-        options.markTaken(state.poll.options, error.message);
+        options.markTaken(correction.options(), error.message);
         throw refusal(error.message);
-      } else if (error.reason !== 'EDIT_CONFLICT') {
-        // In this form, endTime is the end of the event.
-        throw error.field === 'endTime' ? wrong('openUntil', error.message) : error;
+      } else if (error.reason === 'EDIT_CONFLICT') {
+        throw new Error(t('This sign-up was changed in the meantime. Save again to apply your changes to it.'));
       }
-      replaced = state.poll;
-      throw new Error(t('This sign-up was changed in the meantime. Save again to apply your changes to it.'));
+      // In this form, endTime is the end of the event.
+      throw ['endTime', 'deadlineTime'].includes(error.field) ? wrong('openUntil', error.message) : error;
     }
   }
 
   const fields = [
-    post.author === me() && field(t('Text'), text),
+    shown.text !== undefined && field(t('Text'), text),
     event.element,
     options.element,
     end?.element,
-    post.group && shown.sheet.waitingList && !endedEarly && reminder,
-    h('p', { class: 'muted' }, t('A change notifies everyone who has answered.')),
+    shown.reminds !== undefined && reminder,
+    ...correction.notes.map(note => note && h('p', { class: 'muted' }, note)),
   ];
-  return ask(t('Edit sign-up'), fields, t('Save'), send, 'primary');
+  return ask(title, fields, t('Save'), send, 'primary');
+}
+
+/** @param {import('../../store/sheet.js').SheetState} state @param {import('../post/parts.js').Content} post */
+export function correct(state, post) {
+  let replaced = state.poll;
+  const { event, endedEarly, waitingList, reminds = false } = replaced.sheet;
+  const shown = {
+    text: post.author === me() ? (textOf(post) ?? '') : undefined,
+    event,
+    options: replaced.options,
+    endTime: endedEarly ? undefined : replaced.endTime,
+    reminds: post.group && waitingList && !endedEarly ? reminds : undefined,
+  };
+  /** @type {Correction['save']} */
+  const save = (change, moved) =>
+    state
+      .update({
+        // Without an end, the host could move it along with the event, although the form shows otherwise.
+        endTime: !endedEarly && 'startTime' in moved ? replaced.endTime : undefined,
+        ...change,
+        event: Object.keys(moved).length ? { ...replaced.sheet.event, ...moved } : undefined,
+        replaces: replaced.sheet.revision ?? 0,
+      })
+      .catch(error => {
+        const isCurrent = (replaced.sheet.revision ?? 0) === (state.poll.sheet.revision ?? 0);
+        replaced = isCurrent || error.reason === 'EDIT_CONFLICT' ? state.poll : replaced;
+        throw error;
+      });
+  const notes = [t('A change notifies everyone who has answered.')];
+  return openCorrection(t('Edit sign-up'), { shown, endField, notes, options: () => replaced.options, save });
 }

@@ -4,30 +4,34 @@ import { list, t } from '../../i18n/translate.js';
 import { displayName, introduce } from '../../store/people.js';
 import { hasId } from '../../store/sheet.js';
 import { call, pages, query } from '../../transport/call.js';
+import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask, openDialog } from '../../widgets/dialog.js';
 import { h, icon, say } from '../../widgets/dom.js';
 import { save } from '../../widgets/download.js';
 import { avatar, nameLink } from '../../widgets/person.js';
-import { personName, waitingText } from './buttons.js';
+import { enteredText, personName, waitingText } from './buttons.js';
 import { csvOf, holdersOf } from './files.js';
+import { answerFor } from './proxy.js';
 
 /** @typedef {import('../../store/sheet.js').SheetState} SheetState */
 /** @typedef {import('../../store/sheet.js').Answer} Answer */
 
 const PAGE_SIZE = 50;
 
-/** @param {{answer: Answer, name?: string, waiting?: {position?: number}}[]} holders @param {(answer: Answer) => unknown} [tool] */
+/** @param {{answer: Answer, name?: string, waiting?: {position?: number}}[]} holders @param {(answer: Answer) => unknown[] | false} [tool] */
 function people(holders, tool) {
   const rows = holders.map(({ answer, name, waiting }) => {
-    const { user, outdated } = answer;
+    const { user, outdated, by, away } = answer;
     const lines = [
       name && h('bdi', { class: 'sheet-person' }, name),
       nameLink(user),
-      waiting && h('small', { class: 'waits' }, waitingText(waiting.position)),
+      waiting && h('small', {}, waitingText(waiting.position)),
+      by && h('small', {}, enteredText(by)),
+      away && h('small', {}, t('Away')),
       outdated && h('small', { class: 'outdated' }, t('Answered before a change')),
     ];
-    return h('li', { 'data-user': user }, avatar(user), h('div', {}, lines), tool?.(answer));
+    return h('li', { 'data-user': user }, avatar(user), h('div', {}, lines), ...(tool?.(answer) || []));
   });
   return h('ul', {}, rows);
 }
@@ -44,6 +48,14 @@ function removeButton(state, answer, onremoved) {
   const effect = h('p', {}, words);
   const remove = async () => (await ask(title, [effect], t('Remove'), () => state.removeAnswer(answer))) && onremoved();
   return actionButton('remove-answer', icon('remove'), remove, { class: 'quiet', title, 'aria-label': title });
+}
+
+/** @param {SheetState} state @param {Answer} answer @param {() => unknown} onchanged */
+function answerForButton(state, answer, onchanged) {
+  const title = t('Answer for {name}', { name: displayName(answer.user) });
+  const work = async () => (await answerFor(state, answer)) && onchanged();
+  const look = { class: 'quiet', title, 'aria-label': title };
+  return answer.user !== me() && actionButton('answer-for', icon('write'), work, look);
 }
 
 /**
@@ -100,14 +112,17 @@ export async function loadCsv(state) {
   return csvOf(state.poll.options, [...new Map(all.map(answer => [answer.user, answer])).values()]);
 }
 
-/** Shows who has chosen each option. @param {SheetState} state @param {{maySave: boolean, mayRemove: boolean}} rights @returns {Promise<void>} */
+/** Shows who has chosen each option. @param {SheetState} state @param {{maySave: boolean, mayRemove: boolean, mayAnswer: boolean}} rights @returns {Promise<void>} */
 export async function showAnswers(state, rights) {
   // A removal spares an answer that was replaced meanwhile, so only the host knows who remains.
   function reload() {
     dialog.close();
     return showAnswers(state, rights);
   }
-  const tool = (/** @type {Answer} */ answer) => rights.mayRemove && removeButton(state, answer, reload);
+  const tool = (/** @type {Answer} */ answer) => [
+    rights.mayAnswer && answerForButton(state, answer, reload),
+    rights.mayRemove && removeButton(state, answer, reload),
+  ];
   const names = await pagedNames(state, false, answers =>
     state.poll.options.flatMap(({ text, voteCount = 0 }, position) => {
       const holders = holdersOf(answers, position);
@@ -123,9 +138,19 @@ export async function showAnswers(state, rights) {
   const dialog = openNames(t('sheet|Answers'), names ?? h('p', {}, t('There are no names to show.')), csv);
 }
 
-/** Shows which members of the group have not answered. @param {SheetState} state @param {boolean} mayRemind */
-export async function showUnanswered(state, mayRemind) {
-  const names = await pagedNames(state, true, answers => [people(answers.map(answer => ({ answer })))]);
+/** Shows which members of the group have not answered. @param {SheetState} state @param {{mayRemind: boolean, mayAnswer: boolean}} rights @returns {Promise<void>} */
+export async function showUnanswered(state, rights) {
+  function reload() {
+    dialog.close();
+    return showUnanswered(state, rights);
+  }
+  const tool = (/** @type {Answer} */ answer) => rights.mayAnswer && [answerForButton(state, answer, reload)];
+  const names = await pagedNames(state, true, answers => [
+    people(
+      answers.map(answer => ({ answer })),
+      tool,
+    ),
+  ]);
   async function remind() {
     await state.remind();
     dialog.close();
@@ -136,7 +161,7 @@ export async function showUnanswered(state, mayRemind) {
     ? h('small', {}, t('Next possible reminder: {time}', { time: until(nextReminderTime) }))
     : actionButton('remind', t('Send a reminder'), remind);
   const content = names ?? h('p', {}, t('Everyone has answered.'));
-  const dialog = openNames(t('Who hasn’t answered?'), content, names && mayRemind && action);
+  const dialog = openNames(t('Who hasn’t answered?'), content, names && rights.mayRemind && action);
 }
 
 /** For an organizer who does not see the names. @param {SheetState} state */

@@ -25,6 +25,16 @@ export function timeText(startTime, endTime = startTime) {
   return new Intl.DateTimeFormat(locale, parts).formatRange(start, new Date(endTime));
 }
 
+/** Returns the day of a time in a zone: "2027-06-30". @param {string | number} time @param {string} [timeZone] */
+export const dayIn = (time, timeZone) => new Date(time).toLocaleDateString('sv', { timeZone });
+
+/** Shows a range of such days. @param {{firstDay: string, lastDay: string}} range */
+export const daysText = ({ firstDay, lastDay }) =>
+  new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeZone: 'UTC' }).formatRange(
+    new Date(firstDay),
+    new Date(lastDay),
+  );
+
 /** @param {string} text */
 const withLinks = text => text.split(/( )/).map(word => (WEB_ADDRESS.test(word) && webLink(word)) || word);
 
@@ -60,14 +70,18 @@ const shifted = (value, ms) => new Date(clockMs(value) + ms).toISOString().slice
 /** @param {string} value of a field */
 const isFuture = value => Date.parse(value) > Date.now();
 
-/** Moves an event's end along with its start. @param {HTMLInputElement} start @param {HTMLInputElement} end */
-function keepLength(start, end) {
-  const measure = () => clockMs(end.value) - clockMs(start.value);
-  let lengthMs = measure();
-  end.addEventListener('input', () => (lengthMs = measure()));
+/** Returns the minutes between two times on the reader's clock; 0 if one is absent. @param {string} [from] @param {string} [to] */
+export const clockMinutes = (from, to) =>
+  from && to ? (clockMs(inputTime(to)) - clockMs(inputTime(from))) / 60_000 : 0;
+
+/** Moves a time along with the start. @param {HTMLInputElement} start @param {HTMLInputElement} other @param {(ms: number) => boolean} isValid tests their distance */
+function keepDistance(start, other, isValid) {
+  const measure = () => clockMs(other.value) - clockMs(start.value);
+  let distanceMs = measure();
+  other.addEventListener('input', () => (distanceMs = measure()));
   start.addEventListener('input', () => {
-    if (start.value && start.validity.valid && lengthMs > 0) {
-      end.value = shifted(start.value, lengthMs);
+    if (start.value && start.validity.valid && isValid(distanceMs)) {
+      other.value = shifted(start.value, distanceMs);
     }
   });
 }
@@ -76,7 +90,7 @@ function keepLength(start, end) {
 export function eventFields(event = {}) {
   const start = timeField('startTime', event.startTime);
   const end = timeField('endTime', event.endTime);
-  keepLength(start.input, end.input);
+  keepDistance(start.input, end.input, ms => ms > 0);
   // A maxlength would cut a pasted address without a word.
   const place = h('input', { name: 'location', value: event.location, dir: 'auto', oninput: cleanInput });
 
@@ -151,4 +165,12 @@ export function endField(start, time, isSuggested = false) {
   const problem = () =>
     markProblems([input], () => !isInRange() && t('The deadline must be in the future, within a year.'));
   return { element: field(t('Deadline for answers'), input), read, daysLeft, problem, isChosen: () => !follows };
+}
+
+/** Creates that field for a date of a series, whose deadline keeps its distance to the start. @param {HTMLInputElement} start @param {string} time */
+export function deadlineField(start, time) {
+  const { input, read } = timeField('openUntil', time);
+  keepDistance(start, input, ms => ms <= 0);
+  const problem = () => markProblems([input], () => !read() && t('The deadline must be in the future, within a year.'));
+  return { element: field(t('Deadline for answers'), input), read, problem };
 }

@@ -12,11 +12,18 @@ const FORMULA = /^(?=[\s\p{Cf}"]*[-=+@\uFF0D\uFF1D\uFF0B\uFF20])|[,;](?="*[-+@]|
 const MISREAD = /^(?:0\d+|\d{12,}|\d+e\d+|\d{1,2} *[-/] *\d{1,2})$/i;
 
 /** @param {string} text */
-const cell = text => `"${text.replace(FORMULA, "$&'").replace(MISREAD, "'$&").replaceAll('"', '""')}"`;
+export const cell = text => `"${text.replace(FORMULA, "$&'").replace(MISREAD, "'$&").replaceAll('"', '""')}"`;
 
-/** Encodes a text as UTF-16LE. @param {string} text */
-const utf16 = text =>
-  Uint8Array.from({ length: 2 * text.length }, (_, i) => text.charCodeAt(i >> 1) >> (i % 2 ? 8 : 0));
+/**
+ * Encodes a table as UTF-16LE. Excel splits UTF-8 at the separator of the system's region, which a page cannot know. It
+ * splits UTF-16 with a byte order mark at tabs in every region.
+ *
+ * @param {unknown[][]} rows all that users have written must have passed {@link cell}
+ */
+export function encodeCsv(rows) {
+  const text = `\uFEFF${rows.map(row => `${row.join('\t')}\r\n`).join('')}`;
+  return Uint8Array.from({ length: 2 * text.length }, (_, i) => text.charCodeAt(i >> 1) >> (i % 2 ? 8 : 0));
+}
 
 /**
  * Returns the people who have chosen an option: first those with a place, then those who wait, in their order.
@@ -39,8 +46,7 @@ export const holdersOf = (answers, option) =>
     .sort((a, b) => (a.waiting ? a.waiting.position || 1 : 0) - (b.waiting ? b.waiting.position || 1 : 0));
 
 /**
- * Returns a table with a row for each person and choice, in the order of the options. Excel splits UTF-8 at the separator of the
- * system's region, which a page cannot know. It splits UTF-16 with a byte order mark at tabs in every region.
+ * Returns a table with a row for each person and choice, in the order of the options.
  *
  * @param {{text: string}[]} options
  * @param {import('../../store/sheet.js').Answer[]} answers
@@ -50,7 +56,7 @@ export function csvOf(options, answers) {
   const hasPeople = holders.some(({ name }) => name);
   const hasWaiting = holders.some(({ waiting }) => waiting);
   const hasNotes = answers.some(({ outdated }) => outdated);
-  const isShown = [true, hasPeople, true, true, hasWaiting, true, hasNotes];
+  const isShown = [true, hasPeople, true, true, hasWaiting, true, answers.some(({ by }) => by), hasNotes];
   const titles = [
     t('Name'),
     t('Answered by'),
@@ -58,14 +64,15 @@ export function csvOf(options, answers) {
     t('sheet|Answer'),
     t('Waiting list'),
     t('Date and time'),
+    t('Entered by'),
     t('Note'),
   ];
-  const rows = holders.map(({ answer: { user, displayName, time, outdated }, name, waiting, text }) => [
+  const rows = holders.map(({ answer: { user, displayName, time, by = '', outdated }, name, waiting, text }) => [
     ...[name || displayName || user, displayName || user, user, text].map(cell),
     waiting ? waiting.position || cell(t('Yes')) : '',
     time && inputTime(time).replace('T', ' '),
+    cell(by),
     outdated ? cell(t('Answered before a change')) : '',
   ]);
-  const lines = [titles.map(cell), ...rows].map(row => `${row.filter((_, i) => isShown[i]).join('\t')}\r\n`);
-  return utf16(`\uFEFF${lines.join('')}`);
+  return encodeCsv([titles.map(cell), ...rows].map(row => row.filter((_, i) => isShown[i])));
 }

@@ -22,21 +22,27 @@ function nameRow(person) {
   return row;
 }
 
+/** Creates a field for a person's name. Its `read` returns nothing for an empty one that is optional. @param {string} label @param {string} [hint] */
+export function nameField(label, hint, isOptional = true) {
+  const look = { name: 'person', dir: 'auto', autocomplete: 'off', autofocus: !isOptional };
+  const input = h('input', { ...look, oninput: cleanInput });
+  /** @param {boolean} [isNeeded] */
+  function read(isNeeded = !isOptional) {
+    const name = oneLine(input.value);
+    if (isBlank(name) ? isNeeded : [...name].length > CHARACTERS_MAX) {
+      throw wrong('person', t('Enter a name of up to {limit} characters.', { limit: CHARACTERS_MAX }));
+    }
+    return isBlank(name) ? '' : name;
+  }
+  return { element: field(label, input, hint), read };
+}
+
 /** Lets the reader add a name, or remove some. */
 export async function editNames() {
   await (answerNames.get(me()) ?? answerNames.load([me()]));
-  const input = h('input', { name: 'person', dir: 'auto', autocomplete: 'off', autofocus: true, oninput: cleanInput });
-  async function add() {
-    const name = oneLine(input.value);
-    if (isBlank(name) || [...name].length > CHARACTERS_MAX) {
-      throw wrong('person', t('Enter a name of up to {limit} characters.', { limit: CHARACTERS_MAX }));
-    }
-    addName(name);
-  }
+  const hint = t('Whoever sees your answer sees this name. It is offered again next time.');
+  const name = nameField(t('Name'), hint, false);
   const rows = knownNames().map(nameRow);
-  const fields = [
-    field(t('Name'), input, t('Whoever sees your answer sees this name. It is offered again next time.')),
-    rows.length > 0 && h('ul', { class: 'answer-names' }, rows),
-  ];
-  return ask(t('Add a person'), fields, t('Add'), add, 'primary');
+  const fields = [name.element, rows.length > 0 && h('ul', { class: 'answer-names' }, rows)];
+  return ask(t('Add a person'), fields, t('Add'), () => addName(name.read()), 'primary');
 }

@@ -18,8 +18,8 @@ import { ownZone, timeText } from './event.js';
 
 /** @typedef {{everyWeeks: number, lastDay: string, daysAhead: number}} Repeat */
 
-const DAY_MS = 86_400_000;
-const DAYS_MAX = 366;
+export const DAY_MS = 86_400_000;
+export const DAYS_MAX = 366;
 const DAYS_AHEAD = [1, 2, 3, 4, 5, 6, 7, 10, 14, 21, 28];
 
 /** @param {string} start the value of a field @param {Repeat} repeat */
@@ -76,6 +76,13 @@ export function repeatFields(start, { everyWeeks = 0, lastDay, daysAhead = 6 } =
   return { element, read, problem };
 }
 
+/** Returns the browser's offset from UTC in each week, so that a host with other rules refuses. @param {string} startTime @param {Repeat} repeat */
+const offsetsOf = (startTime, repeat) =>
+  Array.from(
+    { length: Math.floor(daysOf(inputTime(startTime), repeat) / 7) + 1 },
+    (_, week) => -new Date(Date.parse(startTime) + week * 7 * DAY_MS).getTimezoneOffset(),
+  );
+
 /** Shows what will be posted, and creates the series. Resolves with whether it did. @param {any} post as for the outbox's `send` */
 export async function createSeries(post) {
   if (post.pictures?.length || post.documents?.length || post.quoteOf || post.announce) {
@@ -84,7 +91,12 @@ export async function createSeries(post) {
   const { repeat, event, ...sheet } = post.poll.sheet;
   const poll = { ...post.poll, sheet: { ...sheet, event: { ...event, timeZone: event.timeZone ?? ownZone() } } };
   const requestId = newRequestId();
-  const body = { post: { ...requestOf({ ...post, poll }), author: me(), requestId }, group: post.group, ...repeat };
+  const body = {
+    post: { ...requestOf({ ...post, poll }), author: me(), requestId },
+    group: post.group,
+    ...repeat,
+    utcOffsetsMinutes: poll.sheet.event.timeZone === ownZone() ? offsetsOf(event.startTime, repeat) : undefined,
+  };
   const lines = [
     h('b', {}, countText(inputTime(event.startTime), repeat)),
     t('First date: {time}', { time: timeText(event.startTime, event.endTime) }),

@@ -1,99 +1,175 @@
-/** What organizers can do with a date of a series. */
+/** What organizers can do with a series, and with its dates that are not posted yet. */
 import { t } from '../../i18n/translate.js';
-import { call, path, unlessGone } from '../../transport/call.js';
+import { getSeries, seriesAddress } from '../../store/series.js';
+import { call, Refused, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
-import { changesOf, field, wrong } from '../../widgets/form.js';
-import { optionFields } from './correction.js';
+import { field, wrong } from '../../widgets/form.js';
+import { openCorrection } from './correction.js';
 import { cancel } from './dialogs.js';
-import { eventFields } from './event.js';
+import { clockMinutes, dayIn, deadlineField, timeText } from './event.js';
+import { DAY_MS, DAYS_MAX } from './repeat.js';
 
 /** @typedef {{id: string, number?: number}} SeriesDate */
-/** @typedef {import('./event.js').SheetEvent} SheetEvent */
-/** @typedef {{number?: number, text?: string, event: SheetEvent, options: import('../../store/ballot.js').Option[]}} PlannedDate */
+/** @typedef {{kind: string, oldStartTime?: string, startTime?: string, posted?: boolean}} Effect */
 
-/** @param {SeriesDate} date */
-const addressOf = ({ id }) => path`/v1/users/${me()}/series/${id}`;
-
-/** @param {SeriesDate} date @param {object} change other fields of an UpdateSeriesRequest */
-export const update = (date, change) => call('PATCH', addressOf(date), { body: { number: date.number, ...change } });
-
-/** @param {SeriesDate} date @param {string} [reason] */
-export const cancelPosted = (date, reason) => cancel({ update: () => update(date, { skipped: true }) }, reason);
+/** @param {SeriesDate} date @param {Record<string, any>} change other fields of an UpdateSeriesRequest */
+export const update = ({ id, number = 0 }, change) =>
+  call('PATCH', seriesAddress(id), { body: { number, ...change }, inBackground: change.validateOnly });
 
 /** A date that was posted meanwhile can only be cancelled for good, so that gets a question. @param {SeriesDate} date */
 export const skip = date =>
   update(date, { skipped: true, ifNotPosted: true }).catch(error =>
-    error.reason === 'STATE_CHANGED' ? cancelPosted(date, t('This date has just been posted.')) : Promise.reject(error),
+    error.reason === 'STATE_CHANGED'
+      ? cancel({ update: () => update(date, { skipped: true }) }, t('This date has just been posted.'))
+      : Promise.reject(error),
   );
 
-/** @param {SeriesDate} date */
-export function end(date) {
-  const effect = h('p', {}, t('No more dates are posted. Those that are already posted stay. It can’t be undone.'));
-  return ask(t('End the series'), [effect], t('End the series'), () => unlessGone(call('DELETE', addressOf(date))));
+/** @param {Effect} effect */
+function effectRow({ kind, oldStartTime = '', startTime = oldStartTime }) {
+  const time = timeText(startTime);
+  return h('li', {}, kind === 'MOVED' ? t('{time} instead of {old}', { time, old: timeText(oldStartTime) }) : time);
 }
 
-/** @param {SheetEvent} event */
-const minutesOf = ({ startTime = '', endTime = startTime }) =>
-  Math.round((Date.parse(endTime) - Date.parse(startTime)) / 60_000);
+/** Lists the dates that a change concerns, with what cannot be undone first. @param {Effect[]} effects */
+function effectList(effects) {
+  /** @type {[string, (count: number) => string][]} */
+  const kinds = [
+    ['CANCELLED', count => t('Already posted, and cancelled for good: {count}', { count })],
+    ['REMOVED', count => t('dates|Removed: {count}', { count })],
+    ['ADDED', count => t('dates|Added: {count}', { count })],
+    ['MOVED', count => t('dates|Moved: {count}', { count })],
+    ['CHANGED', count => t('dates|Changed: {count}', { count })],
+  ];
+  const parts = kinds.flatMap(([kind, heading]) => {
+    const some = effects.filter(it => kind === (it.posted && it.kind === 'REMOVED' ? 'CANCELLED' : it.kind));
+    const look = { class: kind === 'CANCELLED' && 'problem' };
+    return some.length ? [h('h3', look, heading(some.length)), h('ul', {}, some.map(effectRow))] : [];
+  });
+  const told = effects.some(({ kind }) => kind !== 'CHANGED')
+    ? t('Members are told about dates that are added, moved or removed.')
+    : effects.some(({ posted }) => posted) && t('A change notifies everyone who has answered.');
+  const look = { class: 'sheet-names series-effects', tabindex: '0', role: 'group', 'aria-label': t('All dates') };
+  return effects.length ? [h('div', look, parts), told] : [t('No coming date changes.')];
+}
 
 /**
- * Changes a date, or also all following ones. It sends only what differs, so their other exceptions stay.
+ * Shows what a change does to the dates, and saves it if the organizer agrees. Resolves with whether she did.
  *
- * @param {SeriesDate} date if it has begun, the change begins with the next one
- * @param {boolean} following
- * @param {import('../../store/ballot.js').Poll} [posted] the date's sheet, which may differ from the plan
+ * @param {string} title
+ * @param {(condition: object) => Promise<any>} send
+ * @param {string} [note]
  */
-export async function change(date, following, posted) {
-  /** @type {{author: string, revision?: number, dates?: PlannedDate[]}} */
-  let series = await call('GET', addressOf(date));
-  const wanted = date.number ?? 0;
-  const planned = series.dates?.find(({ number = 0 }) => (following ? number >= wanted : number === wanted));
-  if (!planned) {
-    throw new Error(t('This date has already begun.'));
+async function confirmEffects(title, send, note) {
+  /** @type {{effects?: Effect[], revision?: number}} */
+  const { effects = [], revision = 0 } = await send({ validateOnly: true });
+  const look = effects.some(({ kind }) => kind === 'REMOVED') ? 'danger' : 'primary';
+  const isWanted = await ask(title, [...effectList(effects), note], t('Save'), () => {}, look, t('Back'));
+  if (isWanted) {
+    // Posting a date does not change the revision.
+    await send({ replaces: revision, ifNotPosted: !effects.some(({ posted }) => posted) });
   }
-  const shown = posted && !following ? { event: posted.sheet.event, options: posted.options } : planned;
-  const text = h('textarea', { name: 'text', rows: '2', dir: 'auto' }, planned.text);
-  const event = eventFields(shown.event);
-  const options = optionFields(shown.options);
-  function read() {
-    const now = event.read();
-    return { text: text.value, startTime: now.startTime, durationMinutes: minutesOf(now), location: now.location };
-  }
-  const before = read();
+  return isWanted;
+}
 
+/** Keeps a form open after the organizer has gone back to it. @param {boolean} isSaved */
+const stayUnless = isSaved => isSaved || Promise.reject(new Error(t('Not saved yet')));
+
+/** Ends a series before a date. @param {SeriesDate} date @param {string} day that date's */
+export function endBefore(date, day) {
+  const lastDay = dayIn(Date.parse(day) - DAY_MS, 'UTC');
+  const note = t('Earlier dates stay. To bring back dates that weren’t posted, change the last day.');
+  return confirmEffects(t('End the series'), condition => update(date, { lastDay, ...condition }), note);
+}
+
+/** @param {SeriesDate} date */
+export async function changeLastDay(date) {
+  const series = await getSeries(date.id);
+  const title = t('Change the last day');
+  const input = h('input', { type: 'date', name: 'lastDay', value: series.lastDay });
   async function send() {
-    const problem = event.problem() || options.problem();
-    if (problem) {
-      throw new Error(problem);
-    } else if (!event.start.value) {
-      throw wrong('startTime', t('A series needs a start in the future.'));
+    const lastDay = input.value;
+    const days = (Date.parse(lastDay) - Date.parse(series.firstDay)) / DAY_MS;
+    if (!(days >= -1 && days <= DAYS_MAX)) {
+      throw wrong('lastDay', t('Choose a last day within a year of the start.'));
+    } else if (lastDay !== series.lastDay) {
+      await confirmEffects(title, condition => update(date, { lastDay, ...condition })).then(stayUnless);
     }
-    const changes = { ...changesOf(read(), before), ...options.changes(shown.options.length) };
-    if (!Object.keys(changes).length) {
-      return;
+  }
+  return ask(title, [field(t('Last day'), input)], t('Save'), send, 'primary');
+}
+
+/** @param {SeriesDate} date */
+export function remove({ id }) {
+  const effect = t(
+    'All dates that aren’t posted yet, the absences and the table are deleted. Posted dates stay. It can’t be undone.',
+  );
+  const send = () => unlessGone(call('DELETE', seriesAddress(id)));
+  return ask(t('Delete the series'), [effect], t('Delete the series'), send);
+}
+
+/** Reads the present state of a date, which is its post's if it has one. @param {SeriesDate} date */
+async function readDate({ id, number = 0 }) {
+  const { author, revision = 0, dates = [] } = await getSeries(id);
+  const found = dates.find(it => (it.number ?? 0) === number);
+  if (!found) {
+    throw new Error(t('This date has begun, or is no longer part of the series.'));
+  }
+  return { ...found, author, revision };
+}
+
+/**
+ * Returns the fields of an UpdateSeriesRequest for the times that differ. End and deadline count from the start.
+ *
+ * @param {Record<string, any>} old a date's event, with its `deadlineTime`
+ * @param {Record<string, any>} now
+ */
+function timeChanges(old, now) {
+  const minutes = (/** @type {typeof old} */ times, /** @type {string} */ name) =>
+    clockMinutes(times.startTime, times[name]);
+  const differs = (/** @type {string} */ name) => minutes(old, name) !== minutes(now, name);
+  if (!now.startTime) {
+    throw wrong('startTime', t('A series needs a start in the future.'));
+  }
+  return {
+    startTime: now.startTime === old.startTime ? undefined : now.startTime,
+    durationMinutes: differs('endTime') ? minutes(now, 'endTime') : undefined,
+    deadlineTime: differs('deadlineTime') ? now.deadlineTime : undefined,
+  };
+}
+
+/** Changes a planned date, or any date and all following. Their other exceptions stay. @param {SeriesDate} date @param {boolean} following */
+export async function change(date, following) {
+  let latest = await readDate(date);
+  const { author, text = '', event, options, deadlineTime } = latest;
+  const title = following ? t('Change this and all following') : t('Change this date');
+
+  /** @param {Record<string, any>} body */
+  async function send(body) {
+    // A correction of a post does not change the revision of its series, but can take the position of a new option.
+    if (body.options && (await readDate(date)).options.length !== latest.options.length) {
+      throw new Refused(412, { reason: 'EDIT_CONFLICT' });
     }
+    return update(date, { ...body, replaces: latest.revision });
+  }
+
+  /** @type {import('./correction.js').Correction['save']} */
+  async function save({ endTime = deadlineTime, ...others }, moved) {
+    const times = timeChanges({ ...event, deadlineTime }, { ...event, ...moved, deadlineTime: endTime });
+    const body = { ...others, ...times, location: moved.location, following };
     try {
-      await update(date, { ...changes, number: planned?.number, following, replaces: series.revision ?? 0 });
+      await (following ? confirmEffects(title, more => send({ ...body, ...more })).then(stayUnless) : send(body));
     } catch (/** @type {any} */ error) {
-      if (error.reason !== 'EDIT_CONFLICT') {
-        throw error;
-      }
-      series = await call('GET', addressOf(date));
-      throw new Error(t('This sign-up was changed in the meantime. Save again to apply your changes to it.'));
+      latest = error.reason === 'EDIT_CONFLICT' ? await readDate(date) : latest;
+      throw error;
     }
   }
 
-  const fields = [
-    following && h('p', { class: 'muted' }, t('A new start gives the later dates the same weekday and time.')),
-    following &&
-      h('p', { class: 'muted' }, t('What you change here also replaces it on dates that were changed singly.')),
-    event.element,
-    series.author === me() && field(t('Text'), text),
-    options.element,
-    (following || posted) && h('p', { class: 'muted' }, t('A change notifies everyone who has answered.')),
+  const shown = { text: author === me() ? text : undefined, event, options, endTime: deadlineTime };
+  const notes = [
+    following && t('A new start gives the later dates the same weekday and time.'),
+    following && t('What you change here also replaces it on dates that were changed singly.'),
   ];
-  const title = following ? t('Change this and all following') : t('Change this date');
-  return ask(title, fields, t('Save'), send, 'primary');
+  return openCorrection(title, { shown, endField: deadlineField, notes, options: () => latest.options, save });
 }

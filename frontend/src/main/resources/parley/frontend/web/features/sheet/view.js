@@ -1,12 +1,15 @@
 /** Shows the sign-up sheet of a post. Counts change in place, so a refresh keeps the focus and the selection. */
+
+import { reportFault } from '../../base/async.js';
 import { tell } from '../../base/events.js';
-import { follow } from '../../base/follow.js';
+import { changed, follow } from '../../base/follow.js';
 import { formatNumber, until } from '../../base/text.js';
 import { list, t } from '../../i18n/translate.js';
 import { stateOf } from '../../store/ballot.js';
 import { postOf } from '../../store/posts.js';
+import { getSeries } from '../../store/series.js';
 import { SheetState } from '../../store/sheet.js';
-import { call, path } from '../../transport/call.js';
+import { call, path, unlessGone } from '../../transport/call.js';
 import { me, token } from '../../transport/session.js';
 import { act, actionButton } from '../../widgets/action.js';
 import { h, icon, say, setText, showing } from '../../widgets/dom.js';
@@ -17,7 +20,8 @@ import { startDraft } from '../compose/composer.js';
 import { failureText, keepResultsFresh, optionControls } from '../poll/view.js';
 import { nextDraft } from './again.js';
 import { answer, guardAnswer } from './answer.js';
-import { answerButtons, waitingText } from './buttons.js';
+import { postedAway } from './away.js';
+import { answerButtons, enteredText, noticeText, waitingText } from './buttons.js';
 import { changeList } from './changes.js';
 import { correct } from './correction.js';
 import { cancel, endEarly, remindUnnamed, showAnswers, showUnanswered } from './dialogs.js';
@@ -26,7 +30,7 @@ import * as series from './series.js';
 
 export { SheetFields } from './fields.js';
 export { createSeries } from './repeat.js';
-export { series };
+export { cancel, correct, series };
 
 /** @typedef {import('../post/parts.js').Content} Post */
 
@@ -35,14 +39,6 @@ export const styled = new Promise(resolve => {
   const href = new URL('./sheet.css', import.meta.url);
   document.head.append(h('link', { rel: 'stylesheet', href, onload: resolve, onerror: resolve }));
 });
-
-/** The host's own sentence is longer, and in the language of the post. @param {{names: string}} sheet */
-const noticeText = ({ names }) =>
-  names === 'AUTHOR'
-    ? t('The author sees your name.')
-    : names === 'ORGANIZERS'
-      ? t('The organizers see your name.')
-      : t('Signed-in readers see your name.');
 
 /** @param {number} count @param {number} [places] */
 const countText = (count, places) => (places ? t('seats|{count} of {places}', { count, places }) : formatNumber(count));
@@ -59,7 +55,8 @@ function hintText({ poll, isOpen }) {
     return t('Only accounts with a password can answer.');
   }
   const choices = list((poll.ownChoices ?? []).map(position => poll.options[position].text)).join('');
-  return choices && !poll.sheet.severalPeople ? t('Your answer: {choices}', { choices }) : '';
+  const own = choices && !poll.sheet.severalPeople && t('Your answer: {choices}', { choices });
+  return [own, enteredText(poll.sheet.ownAnswerBy)].filter(Boolean).join(' · ');
 }
 
 /** @param {string} index */
@@ -74,6 +71,9 @@ const eventCard = ({ event, cancelled }) => [
   cancelled && h('strong', { class: 'sheet-cancelled' }, icon('block'), t('Cancelled')),
   event && h('div', {}, eventLines(event)),
 ];
+
+/** @param {Post} post */
+export const useAgain = post => startDraft(nextDraft(post));
 
 /** @param {SheetState} state @param {number} position @param {string} [lang] */
 function optionRow(state, position, lang) {
@@ -119,34 +119,50 @@ function toolRow(state, post, withdraw) {
   const mayChange = () => organizes() && !(sheet().isFinal || sheet().cancelled);
   const mayWrite = () => mayChange() && !(post().threadClosed || (isAuthor && element.closest('[data-no-replies]')));
   const mayRemind = () => mayWrite() && state.isOpen;
-  const showNames = () => showAnswers(state, { maySave: managesAnswers(), mayRemove: mayWrite() && managesAnswers() });
+  const rights = () => ({
+    maySave: managesAnswers(),
+    mayRemove: mayWrite() && managesAnswers(),
+    mayAnswer: mayWrite() && Boolean(hasMembers()),
+    mayRemind: mayRemind(),
+  });
   const date = () => sheet().series;
   const showDates = () => tell('open', `${groupAddress(group)}?show=events`);
   const hasTime = () => sheet().event?.startTime && !sheet().cancelled;
   const hasMembers = () => managesAnswers() && group && !sheet().cancelled;
   const remindsUnnamed = () => mayRemind() && !managesAnswers();
-  const plans = () => organizes() && date();
+  /** @type {import('../../store/series.js').Series | undefined} a sheet does not say whether its series still exists */
+  let plan;
+  async function loadPlan() {
+    plan = date() && token() ? await unlessGone(getSeries(date().id)) : undefined;
+    changed();
+  }
+  const plans = () => plan?.organizes && plan.dates?.some(it => it.index === state.index && !it.skipped);
   /** @type {[string, string, string, () => unknown, () => unknown][]} the action, icon, label, effect and condition */
   const tools = [
     ['withdraw-answer', 'close', t('Withdraw answer'), withdraw, () => state.mayWithdraw],
     ['calendar', 'download', t('Add to calendar'), () => saveEvent(state.index), hasTime],
-    ['unanswered', 'people', t('Who hasn’t answered?'), () => showUnanswered(state, mayRemind()), hasMembers],
+    ['unanswered', 'people', t('Who hasn’t answered?'), () => showUnanswered(state, rights()), hasMembers],
     ['remind-unnamed', 'bell', t('Send a reminder'), () => remindUnnamed(state), remindsUnnamed],
     ['correct-sheet', 'write', t('Edit sign-up'), () => correct(state, post()), mayWrite],
-    ['change-following', 'calendar', t('Change this and all following'), () => series.change(date(), true), plans],
-    ['all-dates', 'list', t('All dates'), showDates, date],
     ['end-sheet', 'lock', t('Close answers'), () => endEarly(state), () => organizes() && state.isOpen],
     ['cancel-sheet', 'block', t('Cancel event'), () => cancel(state), mayChange],
-    ['end-series', 'remove', t('End the series'), () => series.end(date()), plans],
-    ['use-again', 'boost', t('Use again'), () => startDraft(nextDraft(post())), () => organizes() && !date()],
+    ['use-again', 'boost', t('Use again'), () => useAgain(post()), organizes],
+    ['all-dates', 'list', t('All dates'), showDates, date],
+    // These come last, because they appear while the menu is open.
+    ['series-table', 'people', t('Table of answers'), () => tell('open', path`/series/${date().id}`), () => plan],
+    ['change-following', 'calendar', t('Change this and all following'), () => series.change(date(), true), plans],
   ];
   const items = tools.map(([action, picture, label, work]) =>
     menuItem(action, picture, label, work, { type: 'button' }),
   );
-  const names = actionButton('names', t('Show names'), showNames, { type: 'button', class: 'link' });
+  const names = actionButton('names', t('Show names'), () => showAnswers(state, rights()), {
+    type: 'button',
+    class: 'link',
+  });
   const menu = actionMenu(...items);
   // A word tells this menu from that of the post.
   const opener = h('button', { type: 'button', class: 'link', 'data-menu': true, 'aria-expanded': 'false' });
+  opener.addEventListener('click', () => loadPlan().catch(reportFault)); // the page's header shows connection problems
   menu.firstChild?.replaceWith(opener);
   const element = h('div', { class: 'sheet-tools' }, names, menu);
   const offered = () =>
@@ -265,6 +281,7 @@ function answerForm(state, post) {
     changeList(state),
     options,
     buttons,
+    showing(h('div', { class: 'sheet-away' }), () => state.poll.sheet, postedAway),
     outdated,
     footer,
     tools.element,
