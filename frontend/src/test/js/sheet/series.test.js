@@ -3,7 +3,14 @@ import { test } from 'node:test';
 import { Browser, settle } from '../browser.js';
 import { memberIn } from '../forms.js';
 
-const EVENT = { startTime: '2026-01-13T17:00:00Z', endTime: '2026-01-13T18:30:00Z', location: 'Park', timeZone: 'UTC' };
+const EVENT = {
+  startTime: '2026-01-13T17:00:00Z',
+  endTime: '2026-01-13T18:30:00Z',
+  location: 'Park',
+  timeZone: 'Europe/Berlin',
+};
+
+process.env.TZ = 'Europe/Berlin';
 
 async function open(name) {
   const browser = new Browser();
@@ -12,8 +19,8 @@ async function open(name) {
   const { document } = tab.window;
   const create = document.createElement;
   document.createElement = tag => Object.assign(create(tag), { validity: { valid: true } });
-  const submit = () => fire(document.querySelector('dialog form'), 'submit');
-  return { browser, document, submit, ...(await tab.load(name)) };
+  const submit = () => fire([...document.querySelectorAll('dialog form')].at(-1), 'submit');
+  return { browser, document, fire, submit, ...(await tab.load(name)) };
 }
 
 test('a series keeps its request when it is sent again', async () => {
@@ -27,7 +34,12 @@ test('a series keeps its request when it is sent again', async () => {
   const first = browser.take();
   assert.deepEqual(
     { ...first.body, post: first.body.post.poll.sheet },
-    { ...repeat, group: 'team', post: { event: EVENT } },
+    {
+      ...repeat,
+      group: 'team',
+      post: { event: EVENT },
+      utcOffsetsMinutes: [...Array(11).fill(60), ...Array(9).fill(120)],
+    },
   );
   await first.answer({ reason: 'UPGRADE_PENDING' }, 412);
   await submit();
@@ -37,23 +49,85 @@ test('a series keeps its request when it is sent again', async () => {
   assert.ok(await created);
 });
 
-test('a change of all following dates begins with the next one, and sends only what differs', async () => {
-  const { browser, document, submit, change } = await open('features/sheet/series.js');
-  const series = {
-    author: 'coach',
-    dates: [{ number: 2, text: 'Training', event: EVENT, options: [{ text: 'Yes' }] }],
-  };
-  change({ id: '3', number: 1 }, true);
+const DATE = { text: 'Training', event: EVENT, options: [{ text: 'Yes' }], deadlineTime: '2026-01-12T17:00:00Z' };
+const SERIES = { author: 'coach', revision: 2, dates: [DATE] };
+
+/** Opens the dialog for the first date. */
+async function changing(following, series = SERIES) {
+  const opened = await open('features/sheet/series.js');
+  opened.change({ id: '3' }, following);
   await settle();
-  await browser.take().answer(series);
+  await opened.browser.take().answer(series);
+  function type(name, value) {
+    const input = [...opened.document.querySelectorAll(`[name=${name}]`)].at(-1);
+    return opened.fire(Object.assign(input, { value }), 'input');
+  }
+  return { ...opened, type, text: () => [...opened.document.querySelectorAll('dialog')].at(-1).textContent };
+}
+
+test('a change of all following dates shows its effects first, and sends only what differs', async () => {
+  const { browser, document, submit, type, text } = await changing(true);
   assert.ok(!document.querySelector('textarea'), 'only the author has the text');
-  document.querySelector('[name=location]').value = 'Hall';
+  await type('startTime', '2026-01-15T19:00');
   await submit();
-  const expected = { number: 2, following: true, location: 'Hall', replaces: 0 };
+  const expected = { number: 0, following: true, startTime: '2026-01-15T18:00:00.000Z', replaces: 2 };
+  const preview = browser.take();
+  assert.deepEqual(preview.body, { ...expected, validateOnly: true });
+  const effects = [
+    { kind: 'MOVED', posted: true, oldStartTime: EVENT.startTime, startTime: expected.startTime },
+    { kind: 'REMOVED', oldStartTime: '2026-01-27T17:00:00Z' },
+    { kind: 'REMOVED', posted: true, oldStartTime: '2026-01-20T17:00:00Z' },
+  ];
+  await preview.answer({ revision: 2, effects });
+  assert.match(text(), /for good: 1.*20.*Removed: 1.*27.*Moved: 1.*15.*instead of.*13.*Members are told/);
+  assert.deepEqual(browser.requests, []);
+  await submit();
+  assert.deepEqual(browser.take().body, { ...expected, ifNotPosted: false });
+});
+
+test('going back from the effects saves nothing, and keeps the input', async () => {
+  const { browser, document, submit, type } = await changing(true);
+  await type('location', 'Hall');
+  await submit();
+  await browser.take().answer({});
+  document.querySelector('dialog + dialog').close();
+  await settle();
+  assert.deepEqual([browser.requests, document.querySelector('[name=location]').value], [[], 'Hall']);
+});
+
+test('a length counts on the clock, and a refusal names its date and cause', async () => {
+  const event = { startTime: '2026-03-28T17:00:00Z' };
+  const { browser, submit, type, text } = await changing(false, { ...SERIES, dates: [{ ...DATE, event }] });
+  await type('endTime', '2026-03-29T09:00');
+  await type('openUntil', '2026-03-28T20:00');
+  await submit();
   const request = browser.take();
-  assert.deepEqual(request.body, expected);
-  await request.answer({ reason: 'EDIT_CONFLICT' }, 412);
-  await browser.take().answer({ ...series, revision: 1 });
+  const times = { durationMinutes: 15 * 60, deadlineTime: '2026-03-28T19:00:00.000Z' };
+  assert.deepEqual(request.body, { number: 0, following: false, replaces: 2, ...times });
+  await request.answer({ reason: 'DEADLINE_AFTER_START', metadata: { date: event.startTime } }, 400);
+  assert.match(text(), /28.*: The deadline would be after the start/);
+});
+
+test('a new option follows one that somebody has added to the post meanwhile', async () => {
+  const { browser, document, submit, type, text } = await changing(true);
+  document.querySelector('[data-action=add-option]').click();
+  await type('option', 'Injured');
+  const later = { ...SERIES, dates: [{ ...DATE, options: [{ text: 'Yes' }, { text: 'I can drive' }] }] };
   await submit();
-  assert.deepEqual(browser.take().body, { ...expected, replaces: 1 });
+  await browser.take().answer(later);
+  await browser.take().answer(later);
+  assert.match(text(), /changed in the meantime/);
+  await submit();
+  await browser.take().answer(later);
+  assert.deepEqual(browser.take().body.options, [{ position: 2, text: 'Injured' }]);
+});
+
+test('after a conflict, the same change is sent for the new revision', async () => {
+  const { browser, submit, type } = await changing(false);
+  await type('location', 'Hall');
+  await submit();
+  await browser.take().answer({ reason: 'EDIT_CONFLICT' }, 412);
+  await browser.take().answer({ ...SERIES, revision: 3 });
+  await submit();
+  assert.deepEqual(browser.take().body, { number: 0, following: false, location: 'Hall', replaces: 3 });
 });

@@ -263,7 +263,7 @@ test('the tools follow the rights and the thread', async () => {
     [
       { ...manager, series: { id: '3' } },
       {},
-      'remind-unnamed correct-sheet change-following all-dates end-sheet cancel-sheet end-series',
+      'remind-unnamed correct-sheet end-sheet cancel-sheet use-again all-dates',
     ],
     [manager, { threadClosed: true }, 'end-sheet cancel-sheet use-again'],
   ]) {
@@ -334,6 +334,11 @@ test('notifications about one sheet say what happened, and to which option', asy
     [{ kind: 'SHEET_PLACE_FREED', freedOptions: [1] }, /^A place became free on your sign-up · I drive$/],
     [{ kind: 'SHEET_PLACE_FREED', freedOptions: [0] }, /^Somebody withdrew an answer from your sign-up · Yes$/],
     [{ kind: 'SHEET_PLACE_GIVEN' }, /^You got a place/],
+    [
+      { kind: 'SHEET_PLACE_GIVEN', placedPeople: [{ name: 'Mia', choices: [1] }, { choices: [0] }] },
+      /list · Mia: I drive · Yes$/,
+    ],
+    [{ kind: 'SHEET_ANSWER_GIVEN', about: 'eve' }, /eve.* answered a sign-up for you$/],
     [{ kind: 'SHEET_REMINDER' }, /is waiting for your answer/],
     [{ kind: 'SHEET_REMINDER' }, /reminded you/, { poll: answered(0, '9') }],
     [{ kind: 'SHEET_REMINDER' }, /reminded you/, { poll: { ...OPEN, ended: true } }],
@@ -411,4 +416,76 @@ test('a radio button asks before a place is traded for the waiting list, and Can
   await settle();
   assert.ok(bar.hidden && form.querySelector('[value="1"]').checked);
   assert.equal(browser.requests.length, 0);
+});
+
+test('a posted date offers its series only while that exists, and a change only until the date begins', async () => {
+  const dates = [{ index: '7' }];
+  for (const [series, status, expected] of [
+    [{ organizes: true, dates }, 200, 'all-dates series-table change-following'],
+    [{ organizes: true }, 200, 'all-dates series-table'],
+    [{ dates }, 200, 'all-dates series-table'],
+    [{ reason: 'SERIES_NOT_FOUND' }, 404, 'all-dates'],
+  ]) {
+    const { form, take } = await show(withSheet(OPEN, { series: { id: '3' } }));
+    form.querySelector('[data-menu]').click();
+    await take('/series/3').answer(series, status);
+    const tools = [...form.querySelectorAll('.sheet-tools [data-action]:not([hidden])')];
+    assert.equal(tools.map(tool => tool.dataset.action).join(' '), expected);
+  }
+});
+
+test('an absence on a posted date is taken back for its day in the event’s zone', async () => {
+  const event = { startTime: '2026-01-08T03:00:00Z', timeZone: 'America/Vancouver' };
+  const { form, take } = await show(withSheet(OPEN, { series: { id: '3' }, event, ownAway: [{}] }));
+  form.querySelector('[data-action=toggle-away][aria-pressed=true]').click();
+  await take('/series/3').answer({});
+  assert.deepEqual(take('/absences').body, { firstDay: '2026-01-07', lastDay: '2026-01-07', away: false });
+});
+
+test('an organizer adds a child to a member’s answer, and the names show who is away or was answered for', async () => {
+  const sheet = { severalPeople: true, organizes: true, managesAnswers: true, ownAnswerBy: 'eve' };
+  const { document, form, take, fire, browser } = await show(withSheet({ ...OPEN, voterCount: 1 }, sheet), {
+    group: 'team',
+  });
+  assert.match(form.textContent, /Entered by @eve/);
+  async function list(action, answer) {
+    form.querySelector(`[data-action=${action}]`).click();
+    await take('/sheet/answers').answer({ answers: [answer] });
+    await browser.advance(0);
+    await take('users:batchGet')?.answer({ users: [{ name: 'ben' }] });
+    return document.querySelector('dialog');
+  }
+  const unanswered = await list('unanswered', { user: 'ben', away: true });
+  assert.match(unanswered.textContent, /ben.*Away/);
+  assert.ok(unanswered.querySelector('[data-action=answer-for]'));
+  unanswered.close();
+
+  const answer = { user: 'ben', index: '9', by: 'eve', people: [{ id: '5', name: 'Mia', choices: [0] }] };
+  const names = await list('names', answer);
+  assert.match(names.textContent, /Mia.*Entered by @eve/);
+  names.querySelector('[data-action=answer-for]').click();
+  const dialog = document.querySelector('dialog + dialog');
+  for (const input of dialog.querySelectorAll('[name=choice1][checked], [name=other][value="1"]')) {
+    input.checked = true;
+  }
+  await fire(dialog.firstChild, 'submit');
+  assert.match(dialog.textContent, /Enter a name/);
+  dialog.querySelector('[name=person]').value = 'Leo';
+  await fire(dialog.firstChild, 'submit');
+  const people = [
+    { id: '5', choices: [0] },
+    { name: 'Leo', choices: [1] },
+  ];
+  assert.deepEqual(take('/answers/ann').body, { member: 'ben', people, replaces: '9' });
+
+  const { csvOf } = await new Browser().open().load('features/sheet/files.js');
+  assert.deepEqual(linesOf(csvOf(OPEN.options, [answer])), ['"Mia"\t"ben"\t"ben"\t"Yes"\t\t"eve"']);
+});
+
+test('a notification about a series counts its dates', async () => {
+  const { tab } = await show(OPEN);
+  const { lineElement } = await tab.load('features/notification/lines.js');
+  const line = { kind: 'SERIES_CHANGED', group: 'team', users: new Set(['coach']) };
+  const element = lineElement({ ...line, dates: { moved: 3, removed: 1, firstTime: OPEN.endTime } });
+  assert.match(element.textContent, /^Dates in team have changed · Moved: 3 · Removed: 1 · First date: /);
 });

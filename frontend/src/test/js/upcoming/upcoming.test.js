@@ -6,7 +6,7 @@ import { openTab } from '../poll/posts.js';
 const END = '2026-01-08T00:00:00Z';
 const POLL = { options: [{ text: 'Yes' }, { text: 'No' }], endTime: END, sheet: {} };
 const ENTRY = { index: '7', author: 'coach', group: 'team', title: '<b>Match</b>', poll: POLL };
-const DATE = { author: 'coach', event: { startTime: END }, organizes: true };
+const DATE = { author: 'coach', event: { startTime: END }, organizes: true, seriesExists: true };
 const PLANNED = { ...DATE, publishTime: END, series: { id: '3', number: 1 } };
 
 const withSheet = (sheet, poll = POLL) => ({ ...poll, sheet: { ...poll.sheet, ...sheet } });
@@ -27,12 +27,12 @@ async function open() {
 }
 
 /** Opens Upcoming with these entries. */
-async function show(entries) {
+async function show(entries, nextPageToken) {
   const opened = await open();
   const { browser } = opened;
   const opening = (await opened.tab.load('features/upcoming/view.js')).upcomingView();
   await browser.advance(0);
-  await Promise.all(browser.requests.splice(0).map(each => each.answer({ entries })));
+  await Promise.all(browser.requests.splice(0).map(each => each.answer({ entries, nextPageToken })));
   const { element } = await opening;
   opened.document.body.append(element);
   const tap = (selector, fields) => opened.fire(element.querySelector(selector), 'click', fields);
@@ -153,16 +153,130 @@ test('a removed name leaves all rows at once', async () => {
 });
 
 test('only organizers get a menu for a date, with what its state allows', async () => {
-  const kinds = [{ ...PLANNED, organizes: false }, PLANNED, { ...PLANNED, cancelled: true }, DATE];
-  const { element } = await show(kinds.map((kind, number) => ({ ...kind, series: { id: '3', number } })));
-  const actionsIn = row => [...row.querySelectorAll('[data-action]')].map(item => item.dataset.action).join(' ');
-  assert.deepEqual([...element.querySelectorAll('article')].map(actionsIn), [
-    '',
-    'change-date change-following skip-date end-series',
-    'change-following restore-date end-series',
-    'resume-series change-date change-following skip-date end-series',
+  const posted = (index, sheet, more) => ({
+    ...DATE,
+    index,
+    poll: withSheet({ event: DATE.event, ...sheet }),
+    ...more,
+  });
+  const kinds = [
+    [{ ...PLANNED, organizes: false }, ''],
+    [PLANNED, 'change-date change-following skip-date last-day end-series'],
+    [{ ...PLANNED, cancelled: true }, 'change-following restore-date last-day end-series'],
+    [DATE, 'resume-series change-date change-following skip-date last-day end-series'],
+    [posted('11'), 'change-date change-following cancel-sheet use-again last-day end-series'],
+    [posted('12', { cancelled: true }), 'use-again last-day end-series'],
+    [posted('13', { event: { startTime: '2025-12-31T23:00:00Z' } }), 'change-date cancel-sheet use-again last-day'],
+    [posted('14', {}, { seriesExists: false }), 'change-date cancel-sheet use-again'],
+  ];
+  const { element } = await show(kinds.map(([kind], number) => ({ ...kind, series: { id: '3', number } })));
+  const actionsIn = row => [...row.querySelectorAll('.menu-items button')].map(item => item.dataset.action).join(' ');
+  assert.deepEqual(
+    [...element.querySelectorAll('article')].map(actionsIn),
+    kinds.map(([, actions]) => actions),
+  );
+  assert.ok(!element.querySelector('.later a'), 'a date has no post yet');
+});
+
+test('a posted date is changed and cancelled through its post', async () => {
+  const poll = withSheet({ event: DATE.event, revision: 5 });
+  const { browser, document, tap, take, fire, confirm } = await show([{ ...PLANNED, ...ENTRY, poll }]);
+  const create = document.createElement;
+  document.createElement = tag => Object.assign(create(tag), { validity: { valid: true } });
+  await fire(document.querySelector('link'), 'load');
+  await tap('[data-action=change-date]');
+  await browser.advance(0);
+  await take('posts:batchGet').answer({ posts: [{ index: '7', author: 'ann', text: 'Corrected', poll }] });
+  assert.equal(document.querySelector('textarea').value, 'Corrected');
+  document.querySelector('textarea').value += ' twice';
+  await confirm();
+  const request = take('/7/sheet');
+  assert.deepEqual(request.body, { user: 'ann', text: 'Corrected twice', replaces: 5 });
+  await request.answer(poll);
+  await tap('[data-action=cancel-sheet]');
+  await confirm();
+  assert.deepEqual(take('/7/sheet').body, { user: 'ann', cancel: true });
+});
+
+test('a row says who sees the names, and lets the reader drop out after the deadline', async () => {
+  const closed = withSheet({ mayWithdraw: true, names: 'ORGANIZERS' }, holding(0, { ...POLL, ended: true }));
+  const { document, element, tap, take, confirm } = await show([
+    { ...ENTRY, poll: closed },
+    { ...ENTRY, index: '8', poll: { ...closed, multiple: true } },
   ]);
-  assert.ok(!element.querySelector('article a'), 'a date has no post yet');
+  assert.match(element.textContent, /can still drop out.*The organizers see your name/);
+  for (const control of ['[aria-pressed=true]', '[data-action=withdraw-answer]']) {
+    await tap(control);
+    assert.match(document.querySelector('dialog').textContent, /can’t take it again/);
+    await confirm();
+    const request = take('/ann');
+    assert.deepEqual(request.body, { choices: [], replaces: '9' });
+    await request.answer({ ...POLL, ended: true });
+  }
+});
+
+test('whoever loses the race for the last place is offered the waiting list', async () => {
+  const { document, tap, take, confirm } = await show([{ ...ENTRY, poll: slots({ voteCount: 0 }) }]);
+  await tap('[value="0"]');
+  await take('/ann').answer({ reason: 'OPTION_FULL' }, 412);
+  await take('/poll').answer(slots());
+  assert.match(document.querySelector('dialog').textContent, /Join the waiting list.*taken the last place/);
+  assert.doesNotMatch(document.body.textContent, /Choose another option/);
+  await confirm();
+  assert.deepEqual(take('/ann').body, { people: [{ choices: [0], mayWait: true }] });
+});
+
+test('an absence goes to each running series, and a child only where several people can answer', async () => {
+  const { browser, document, tap, confirm } = await show([PLANNED]);
+  const series = [
+    { id: '1', lastDay: '2025-12-01' },
+    { id: '2', lastDay: '2026-06-01' },
+    { id: '3', lastDay: '2026-06-01', severalPeople: true },
+  ];
+  await tap('[data-action=absences]');
+  await browser.take().answer({ series: series.slice(0, 2), nextPageToken: 'x' });
+  await browser.take().answer({ series: series.slice(2) });
+  await browser.advance(0);
+  await browser.take().answer({});
+  for (const box of document.querySelectorAll('[checked]')) {
+    box.checked = true;
+  }
+  for (const [name, value] of Object.entries({ firstDay: '2026-02-01', lastDay: '2026-02-14', person: 'Mia' })) {
+    document.querySelector(`[name=${name}]`).value = value;
+  }
+  await confirm();
+  const sent = [];
+  while (browser.requests.length) {
+    const request = browser.take();
+    sent.push(`${request.url.pathname.split('/').at(-2)} ${request.body.person?.name}`);
+    await request.answer({});
+  }
+  assert.deepEqual(sent, ['2 undefined', '3 undefined', '3 Mia']);
+});
+
+test('more rows load on demand, and a reload keeps them, up to a limit', async () => {
+  const dates = (from, count) =>
+    Array.from({ length: count }, (_, i) => ({ ...PLANNED, organizes: false, series: { id: '3', number: from + i } }));
+  const { browser, element, tap } = await show(dates(0, 20), '20');
+  /** Serves pages of at most 100 entries, and returns the first row and the number of rows. */
+  async function serve() {
+    while (browser.requests.length) {
+      const request = browser.take();
+      const [from, size] = ['pageToken', 'pageSize'].map(name => Number(request.url.searchParams.get(name)));
+      const count = Math.min(size, 100);
+      await request.answer({ entries: dates(from, count), nextPageToken: String(from + count) });
+    }
+    const rows = element.querySelectorAll('article');
+    return `${rows[0].dataset.upcoming} ${rows.length}`;
+  }
+  for (const expected of ['3.0 40', '3.0 80', '3.0 160', '3.160 160']) {
+    await tap('[data-action=more-events]');
+    assert.equal(await serve(), expected);
+    await browser.advance(10_000);
+    assert.equal(await serve(), expected);
+  }
+  await tap('[data-action=first-events]');
+  assert.equal(await serve(), '3.0 20');
 });
 
 test('skipping a date that was just posted asks before it cancels the event', async () => {
@@ -294,4 +408,13 @@ test('a reload that comes before the host lists a new sheet is repeated once', a
   assert.deepEqual(await run(1), [0]);
   add(NEW);
   assert.deepEqual([await run(25), rowCount()], [[3], 2]);
+});
+
+test('a notification, which may be about a series, causes one reload after some seconds', async () => {
+  const { tab, run } = await quiet();
+  const { inbox, changed } = await tab.load('store/inbox.js', 'base/follow.js');
+  inbox.newestIndex = '30';
+  changed();
+  await settle();
+  assert.deepEqual(await run(25), [3]);
 });

@@ -215,7 +215,7 @@ interface SignUpSheets extends Operated {
     author.checkDocument("sheet-scheduled").act("cancel-scheduled").confirm();
   }
 
-  /** Sets up twenty weeks, answers for two children, and moves all dates. */
+  /** Sets up twenty weeks, answers for two children, moves all dates, and reads the table. */
   private static void planSeason(Phone coach, Phone parent) throws IOException {
     String select = "phone.select(...arguments)";
     LocalDate first = LocalDate.now(ZoneId.systemDefault()).plusDays(3);
@@ -237,18 +237,30 @@ interface SignUpSheets extends Operated {
       parent.tap("[aria-label=%s] button".formatted(child));
       parent.has("[aria-label=%s] [aria-pressed=true]".formatted(child));
     }
-    parent.checkDocument("series-upcoming");
+    parent.tap(".later:last-child [data-action=toggle-away]").tap("dialog [type=checkbox]");
+    parent.confirm().shows(".later [aria-pressed=true]", "Mia").checkDocument("series-upcoming");
+    parent.act("absences").shows(".absences", "Mia").checkDocument("series-away");
+    parent.until(select, "dialog [name=firstDay]", first.plusWeeks(2).toString()).confirm();
+    parent.has(".later [aria-pressed=true]", 2);
 
     coach.act("change-following").fill("dialog [name=location]", "Gym");
     coach.until(select, "dialog [name=startTime]", first + "T18:00");
-    coach.checkDocument("series-change").confirm().shows(".later:last-child", "Gym");
+    coach.checkDocument("series-change").confirm().has(".series-effects li", 20);
+    coach.checkDocument("series-effects").tap(CONFIRM_ON_TOP).shows(".later:last-child", "Gym");
     coach.tap(".later [data-action=skip-date]").has(".later s", 1);
     coach.tap("[aria-label=Me] button").shows(".counts", "Yes 3").has("[aria-label=Me]", 1);
     coach.checkDocument("series-events").act("restore-date").lacks(".later s");
-    coach.act("end-series").confirm().lacks(".later").tap(".upcoming h2 a");
+    coach.tap(".later [data-action=end-series]").confirm().lacks(".later");
+    coach.act("last-day").until(select, "dialog [name=lastDay]", first.plusWeeks(2).toString());
+    coach.confirm().tap(CONFIRM_ON_TOP).has(".later", 2).tap(".upcoming h2 a");
     coach.has("main .large").checkDocument("series-date").act("names");
     coach.has("dialog [data-user=jana]", 2).shows("dialog", "Mia").checkDocument("series-names");
-    parent.act("add-person").act("remove-name").tap("dialog + dialog [data-action=confirm]");
+    coach.tap("[data-user=jana] [data-action=answer-for]").tap("[name=choice0][value='1']");
+    coach.checkDocument("series-answer-for").tap(CONFIRM_ON_TOP).has("dialog [data-user=jana]", 3);
+    parent.open("/groups/under12?show=events").shows(".sheet-status", "@");
+    parent.tap("[data-series] a").has("tbody tr", 4).has("td.absent", 1);
+    parent.checkDocument("series-table").open("/upcoming");
+    parent.act("add-person").act("remove-name").tap(CONFIRM_ON_TOP);
     parent.lacks("[aria-label=Leo]").says("main", "Name removed");
   }
 

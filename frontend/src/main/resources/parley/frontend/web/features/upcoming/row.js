@@ -26,7 +26,7 @@ const BUTTONS_MAX = 6;
 export function outlineOf(entry) {
   const { index, author, group, title, series, seriesExists, day, publishTime, organizes } = entry;
   const id = series ? `${series.id}.${series.number ?? 0}` : index;
-  const poll = polls.get(index);
+  const poll = /** @type {Poll | undefined} */ (polls.get(index));
   const { event, cancelled } = poll?.sheet ?? entry;
   const mayAnswer = poll && (!poll.ended || stateOf(SheetState, index, poll).mayWithdraw);
   const hasButtons = mayAnswer && !(poll.multiple || cancelled) && poll.options.length <= BUTTONS_MAX;

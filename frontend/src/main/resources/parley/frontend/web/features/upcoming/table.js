@@ -103,7 +103,7 @@ async function loadTable(id) {
 const skippedText = ({ skipped, index }) => skipped && (Number(index) > 0 ? t('event|Cancelled') : t('Skipped'));
 
 /** @param {Table} table */
-export function csvOfTable({ dates, rows, totals }) {
+function csvOfTable({ dates, rows, totals }) {
   const joined = (/** @type {unknown[]} */ parts) => cell(parts.filter(Boolean).join(' · '));
   return encodeCsv([
     [
