@@ -23,12 +23,12 @@ import parley.proto.v1.UpdateSheetRequest.OptionChange;
  * @param named the date whose times and positions of options the request uses
  */
 record DateChange(PlannedSeries series, Occurrence named, UpdateSeriesRequest request) {
-  private static final long SHIFT_DAYS_MAX = 28;
+  static final long SHIFT_DAYS_MAX = 28;
   private static final long DURATION_DAYS_MAX = 7;
 
   /** Validates the fields that are the same for all dates, at this cluster time. */
   void check(long nowMs) {
-    if (request.hasStartTime() && SheetMapping.millis(request.getStartTime()) <= nowMs) {
+    if (request.hasStartTime() && series.millis(start(named)) <= nowMs) {
       throw new InvalidInput(
           "start_time", ErrorReason.DATE_IN_PAST, "the new start has passed: choose a later one");
     }
@@ -86,10 +86,11 @@ record DateChange(PlannedSeries series, Occurrence named, UpdateSeriesRequest re
         series.local(SheetMapping.millis(request.getDeadlineTime())), start(named));
   }
 
+  /** A post has no start that the clocks skip, so two local times can mean the same. */
   private LocalDateTime start(Occurrence date) {
-    return request.hasStartTime()
-        ? series.regularStart(date.number()).plusMinutes(shiftMinutes())
-        : date.start();
+    LocalDateTime start = series.regularStart(date.number()).plusMinutes(shiftMinutes());
+    boolean moves = request.hasStartTime() && series.millis(start) != series.startMs(date);
+    return moves ? start : date.start();
   }
 
   /** Returns a changed date, or throws if its options would not be valid. */
@@ -109,33 +110,30 @@ record DateChange(PlannedSeries series, Occurrence named, UpdateSeriesRequest re
   }
 
   /**
-   * An option never moves, and changes only on the dates that have it. A new one is appended,
-   * unless the date has one with its wording, which then takes the new identity.
+   * An option keeps its position and its identity, and changes only on the dates that have it. A
+   * new one is appended, unless the date has one with its wording.
    */
   private List<Option> options(Occurrence date) {
     List<Option> options = new ArrayList<>(date.options());
+    int known = named.options().size();
     for (OptionChange change : request.getOptionsList()) {
-      int added = change.getPosition() - named.options().size();
-      int id =
-          added < 0
-              ? named.options().get(change.getPosition()).id()
-              : series.lastOptionId() + 1 + added;
-      String text = change.getText().strip();
+      int id = change.getPosition() < known ? named.options().get(change.getPosition()).id() : 0;
       int at =
-          date.number() == named.number() && change.getPosition() < options.size()
+          date.number() == named.number()
               ? change.getPosition()
-              : Iterables.indexOf(
-                  options, it -> id != 0 && it.id() == id || added >= 0 && it.text().equals(text));
-      if (at >= 0) {
-        Option old = options.get(at);
-        options.set(
-            at,
-            new Option(
-                id,
-                change.hasText() ? text : old.text(),
-                change.hasPlaces() ? change.getPlaces() : old.places()));
-      } else if (added >= 0) {
-        options.add(new Option(id, text, change.getPlaces()));
+              : Iterables.indexOf(options, it -> id != 0 && it.id() == id);
+      if (at >= 0 && at < options.size()) {
+        String text = change.hasText() ? change.getText().strip() : options.get(at).text();
+        int places = change.hasPlaces() ? change.getPlaces() : options.get(at).places();
+        options.set(at, new Option(id, text, places));
+      }
+    }
+    Poll wanted = SheetCorrection.withOptions(series.poll(named), request.getOptionsList());
+    for (int at = known; at < wanted.options().size(); at++) {
+      String text = wanted.options().get(at);
+      if (options.stream().noneMatch(it -> it.text().equals(text))) {
+        int places = wanted.sheet().orElseThrow().getPlaces(at);
+        options.add(new Option(series.lastOptionId() + 1 + at - known, text, places));
       }
     }
     if (options.size() > Poll.SHEET_OPTIONS_MAX) {

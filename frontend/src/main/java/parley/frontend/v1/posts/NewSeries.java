@@ -136,8 +136,9 @@ final class NewSeries {
       options.add(
           new Occurrence.Option(options.size() + 1, poll.options().get(options.size()), places));
     }
+    LocalDate day = series.regularStart(0).toLocalDate();
     LocalDate lastDay =
-        SeriesMethods.lastDay(request.getLastDay(), series.regularStart(0).toLocalDate(), 0);
+        SeriesMethods.lastDay(request.getLastDay(), day, day.plusDays(PlannedSeries.DAYS_MAX));
     List<Occurrence> dates = new ArrayList<>();
     for (int number = 0; number < series.size(); number++) {
       LocalDateTime start = series.regularStart(number);

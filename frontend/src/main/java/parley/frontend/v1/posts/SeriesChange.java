@@ -2,7 +2,6 @@ package parley.frontend.v1.posts;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Occurrence;
 import parley.frontend.v1.steps.Occurrence.Option;
 import parley.frontend.v1.steps.PlannedSeries;
+import parley.frontend.v1.writing.PostChange;
 import parley.log.Command;
 import parley.proto.store.Sheet;
 import parley.proto.v1.ErrorReason;
@@ -52,15 +52,21 @@ final class SeriesChange {
     series = before.series();
     nowMs = call.services().time().nowMs();
     after = new TreeMap<>(before.dates());
+    LocalDate first = series.regularStart(0).toLocalDate();
+    // A date that was moved can lie before the first day, or more than a year after it.
+    LocalDate earliest = first.minusDays(DateChange.SHIFT_DAYS_MAX + 1);
+    LocalDate latest = Comparators.max(series.lastDay(), first.plusDays(PlannedSeries.DAYS_MAX));
     lastDay =
         request.hasLastDay()
-            ? SeriesMethods.lastDay(request.getLastDay(), series.regularStart(0).toLocalDate(), -1)
+            ? SeriesMethods.lastDay(request.getLastDay(), earliest, latest)
             : series.lastDay();
     if (namesFields()) {
       changeFields();
     }
     if (request.hasLastDay() || request.getFollowing() && request.hasStartTime()) {
-      after.tailMap(request.hasLastDay() ? 0 : request.getNumber()).replaceAll((n, it) -> cut(it));
+      after
+          .tailMap(request.hasLastDay() ? 0 : request.getNumber())
+          .replaceAll((number, date) -> cut(date));
     }
     after.forEach(
         (number, date) -> onDate(number, () -> compare(before.dates().get(number), date)));
@@ -108,13 +114,16 @@ final class SeriesChange {
     boolean isPosted = before.posts().containsKey(date.number());
     if (isPosted && date.skipped()) {
       return date;
-    } else if (isPosted && isAfter && hasBegun(date)) {
-      throw new InvalidInput(
+    }
+    boolean isNamed = request.hasStartTime() && date.number() == request.getNumber();
+    if (isAfter && (isNamed || isPosted && hasBegun(date))) {
+      throw about(
+          date.number(),
+          new InvalidInput(
               "last_day",
               ErrorReason.DATE_AFTER_LAST_DAY,
-              "it has begun, and lies after {last_day}: choose a later last day",
-              lastDay)
-          .about(date.start(), startOf(date));
+              "it would lie after {last_day}: choose a later last day",
+              lastDay));
     }
     return date.withCutOff(
         isAfter || date.cutOff() && (hasBegun(date) || date.number() == series.size() - 1));
@@ -135,7 +144,8 @@ final class SeriesChange {
     if (date.isOn()
         && (isMoved || !old.isOn())
         && after.values().stream()
-            .anyMatch(it -> it != date && it.isOn() && it.start().equals(date.start()))) {
+            .anyMatch(
+                it -> it != date && it.isOn() && series.startMs(it) == series.startMs(date))) {
       throw new InvalidInput(
           "start_time",
           ErrorReason.DATE_TAKEN,
@@ -146,17 +156,21 @@ final class SeriesChange {
       if (old.skipped()) {
         throw post.ended();
       }
-      new SheetCorrection(call, user.name(), post)
-          .identifying(Lists.transform(date.options(), Option::id))
-          .apply(correction(post, old, date))
-          .ifPresent(change -> edits.addAll(post.write(call, user, change).commands()));
+      Optional<PostChange> change =
+          new SheetCorrection(call, user.name(), post)
+              .identifying(Lists.transform(date.options(), Option::id))
+              .apply(correction(post, old, date));
+      if (change.isEmpty()) {
+        return;
+      }
+      edits.addAll(post.write(call, user, change.get()).commands());
     }
     Effect.Builder effect = Effect.newBuilder().setNumber(date.number()).setPosted(isPosted);
     if (old.isOn() && (isPosted || !hasBegun(old))) {
-      effect.setOldStartTime(PostMapping.time(series.millis(old.start())));
+      effect.setOldStartTime(PostMapping.time(series.startMs(old)));
     }
     if (date.isOn() && (isPosted || !hasBegun(date))) {
-      effect.setStartTime(PostMapping.time(series.millis(date.start())));
+      effect.setStartTime(PostMapping.time(series.startMs(date)));
     }
     if (effect.hasOldStartTime() != effect.hasStartTime()) {
       effects.add(
@@ -193,21 +207,21 @@ final class SeriesChange {
   }
 
   private boolean hasBegun(Occurrence date) {
-    return series.millis(date.start()) <= nowMs;
+    return series.startMs(date) <= nowMs;
   }
 
-  private Instant startOf(Occurrence date) {
-    return Instant.ofEpochMilli(series.millis(date.start()));
-  }
-
-  /** Lets a refusal name the date, by its start before the change. */
   private void onDate(int number, Runnable work) {
     try {
       work.run();
     } catch (ApiError e) {
-      Occurrence date = before.dates().get(number);
-      throw e.about(date.start(), startOf(date));
+      throw about(number, e);
     }
+  }
+
+  /** Lets a refusal name the date, by its start before the change. */
+  private ApiError about(int number, ApiError refusal) {
+    Occurrence date = before.dates().get(number);
+    return refusal.about(date.start(), Instant.ofEpochMilli(series.startMs(date)));
   }
 
   List<Effect> effects() {
@@ -227,8 +241,7 @@ final class SeriesChange {
     }
     PlannedSeries next =
         series
-            .withPlan(
-                Maps.filterKeys(after, it -> !before.posts().containsKey(it)).values(), lastDay)
+            .withPlan(after.values(), lastDay)
             .with(it -> it.setStoppedMs(resumes ? 0 : it.getStoppedMs()));
     return Optional.of(next.revising(series, user.name(), nowMs));
   }

@@ -1,5 +1,6 @@
 package parley.frontend.v1.posts;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -65,7 +66,9 @@ record SeriesDates(
         number,
         tally.content().text(),
         series.local(event.getStartMs()),
-        event.getEndMs() == 0 ? 0 : series.minutes(event.getStartMs(), event.getEndMs()),
+        event.getEndMs() == 0
+            ? 0
+            : Math.max(1, series.minutes(event.getStartMs(), event.getEndMs())),
         series.minutes(tally.poll().endsMs(), event.getStartMs()),
         event.getLocation(),
         options(tally),
@@ -73,30 +76,26 @@ record SeriesDates(
         false);
   }
 
-  /** An option without an identity is the regular one with its wording, if the post lacks that. */
+  /** A post from release 1.5 has no identities, so its options are matched by their wording. */
   private List<Option> options(Tally tally) {
     List<Integer> ids = tally.sheet().getSeries().getOptionIdsList();
+    List<Option> alike = ids.isEmpty() ? series.regular().options() : List.of();
     List<Option> options = new ArrayList<>();
     for (String text : tally.poll().options()) {
       int at = options.size();
-      int id = at < ids.size() ? ids.get(at) : 0;
-      for (Option regular : series.regular().options()) {
-        id =
-            id == 0 && regular.text().equals(text) && !ids.contains(regular.id())
-                ? regular.id()
-                : id;
-      }
-      options.add(new Option(id, text, tally.sheet().getPlaces(at)));
+      int id =
+          alike.stream().filter(it -> it.text().equals(text)).findAny().map(Option::id).orElse(0);
+      options.add(new Option(Iterables.get(ids, at, id), text, tally.sheet().getPlaces(at)));
     }
     return options;
   }
 
-  /** Returns a series with the dates that start after this cluster time. */
+  /** Returns a series with the dates that have not begun. */
   Series.Builder encode(Call call) {
     long nowMs = call.services().time().nowMs();
     Series.Builder encoded = describe(series);
     dates.values().stream()
-        .filter(date -> !date.cutOff() && series.millis(date.start()) > nowMs)
+        .filter(date -> !date.cutOff() && series.startMs(date) > nowMs)
         .forEach(date -> encoded.addDates(encode(call, date)));
     return encoded;
   }

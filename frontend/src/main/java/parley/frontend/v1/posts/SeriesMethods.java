@@ -1,15 +1,11 @@
 package parley.frontend.v1.posts;
 
+import com.google.common.collect.Comparators;
 import com.google.protobuf.ByteString;
 import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
-import java.time.format.ResolverStyle;
-import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.Destination;
@@ -99,14 +95,6 @@ public record SeriesMethods(PersonalRulesCache personal) {
   /** The room that a record keeps for the indexes of its posts, and for the managers' names. */
   private static final int RESERVED_BYTES = 2_500;
 
-  /** Takes only years of four digits. */
-  private static final DateTimeFormatter DAY =
-      new DateTimeFormatterBuilder()
-          .appendValue(ChronoField.YEAR, 4)
-          .appendPattern("-MM-dd")
-          .toFormatter(Locale.ROOT)
-          .withResolverStyle(ResolverStyle.STRICT);
-
   private Series create(Call call, CreateSeriesRequest request) {
     Draft draft = DraftRules.validate(call.rules(), NewSeries.draft(request));
     call.rules().checkAsked("group", request.getGroup());
@@ -160,22 +148,21 @@ public record SeriesMethods(PersonalRulesCache personal) {
         >= RUNNING_MAX;
   }
 
-  /** Parses a last day, which lies at least this many days after the first. */
-  static LocalDate lastDay(String text, LocalDate first, int daysMin) {
+  /** Parses a last day, which must lie in this range. */
+  static LocalDate lastDay(String text, LocalDate earliest, LocalDate latest) {
     LocalDate day = day("last_day", text);
-    LocalDate latest = first.plusDays(PlannedSeries.DAYS_MAX);
-    if (day.isBefore(first.plusDays(daysMin)) || day.isAfter(latest) || first.getYear() >= 9_998) {
+    if (day.isBefore(earliest) || day.isAfter(latest) || latest.getYear() >= 9_999) {
       throw new InvalidInput(
           "last_day",
-          "the last day %s doesn't fit: choose one from %s to %s"
-              .formatted(day, first.plusDays(daysMin), latest));
+          "the last day %s doesn't fit: choose one from %s to %s".formatted(day, earliest, latest));
     }
     return day;
   }
 
+  /** Parses a day whose year has four digits. Any other year needs a sign. */
   static LocalDate day(String field, String text) {
     try {
-      return LocalDate.parse(text, DAY);
+      return LocalDate.parse(text.startsWith("+") || text.startsWith("-") ? "" : text);
     } catch (DateTimeParseException e) {
       throw new InvalidInput(
           field, "%s is no day: write one like 2027-06-30".formatted(ApiError.quote(text)));
@@ -291,21 +278,27 @@ public record SeriesMethods(PersonalRulesCache personal) {
   }
 
   /**
-   * Sends a correction of any sheet. If that moves a date past the last day of its series, the last
-   * day moves along. Returns false if the tally is outdated.
+   * Sends a change of any sheet. Returns false if the tally is outdated. The correction of a date
+   * also revises its series, so no concurrent change builds on the old post, and the last day moves
+   * along.
    */
   static boolean maybeCorrect(Call call, NamedUser user, Tally tally, PostChange change) {
+    Sheet.SeriesDate date = tally.sheet().getSeries();
     if (tally.sheet().hasSeries()
         && change instanceof PostChange.Edit edit
         && call.services().writer().hasFormat(EntryCodec.TRANSACTION_FORMAT)) {
-      Sheet sheet = edit.more().poll().flatMap(Poll::sheet).orElseThrow();
-      LocalDate day = LocalDate.ofEpochDay(SeriesRecords.dayOf(sheet.getEvent()));
-      Optional<PlannedSeries> longer =
-          PlannedSeries.find(call, sheet.getSeries().getId())
-              .filter(it -> day.isAfter(it.lastDay()))
-              .map(it -> it.withPlan(it.planned().toList(), day));
-      if (longer.isPresent()) {
-        return maybeWrite(call, user, longer.get(), tally.write(call, user, change).commands());
+      Optional<PlannedSeries> found =
+          PlannedSeries.find(call, date.getId())
+              .filter(it -> it.value().getCreatedMs() == date.getCreatedMs());
+      if (found.isPresent()) {
+        PlannedSeries series = found.get();
+        Sheet.Event event = edit.more().poll().flatMap(Poll::sheet).orElseThrow().getEvent();
+        LocalDate day = series.local(event.getStartMs()).toLocalDate();
+        PlannedSeries next =
+            series
+                .withLastDay(Comparators.max(day, series.lastDay()))
+                .revising(series, user.name(), call.services().time().nowMs());
+        return maybeWrite(call, user, next, tally.write(call, user, change).commands());
       }
     }
     return tally.maybeChange(call, user, change);
@@ -317,7 +310,7 @@ public record SeriesMethods(PersonalRulesCache personal) {
       PlannedSeries series = findOrganized(call, user, request.getId());
       PlannedSeries deleted =
           series
-              .withPlan(series.planned().toList(), series.lastDay())
+              .withLastDay(series.lastDay())
               .with(it -> it.setDeleted(true))
               .revising(series, user.name(), call.services().time().nowMs());
       if (maybeWrite(call, user, deleted, List.of())) {
@@ -336,7 +329,8 @@ public record SeriesMethods(PersonalRulesCache personal) {
     commands.add(series.put());
     Write write = Write.of(commands).in(series.group()).sizedBy("text").together();
     boolean isAuthor = user.name().equals(series.stored().getAuthor());
-    return call.submit(isAuthor ? write : write.by(Principal.OPERATOR))
+    Write own = edits.isEmpty() ? write : write.asPost();
+    return call.submit(isAuthor ? own : write.by(Principal.OPERATOR))
         .checkOrConflict(Outcome.INVALID_USER, Outcome.NO_SUCH_POST);
   }
 

@@ -42,6 +42,7 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
       new TreeMap<>(Comparator.comparingLong(Turn::dueMs).thenComparingLong(Turn::order));
   private final Map<TimedTask, Turn> turns = new HashMap<>();
   private long added;
+  private long tickedMs;
   private boolean isInTerm;
   private Optional<TimedTask> running = Optional.empty();
 
@@ -111,6 +112,11 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   @Override
   public void tick() {
     clock.sample();
+    // A clock that was ahead has passed over dates, for which no task waits.
+    if (host.nowMs() < tickedMs - RETRY_MS) {
+      add(new SeriesTask.Scan(clock), 0);
+    }
+    tickedMs = host.nowMs();
     if (running.isPresent() || queue.isEmpty() || queue.firstKey().dueMs() > host.nowMs()) {
       return;
     }

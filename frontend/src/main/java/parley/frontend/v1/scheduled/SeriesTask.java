@@ -82,7 +82,7 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
     Optional<Occurrence> next =
         series
             .planned()
-            .filter(it -> it.isOn() && !series.isStopped() && series.millis(it.start()) > nowMs)
+            .filter(it -> it.isOn() && !series.isStopped() && series.startMs(it) > nowMs)
             .min(Comparator.comparing(Occurrence::start));
     if (claimed.isPresent() && !series.value().getDeleted()) {
       write(host, publish(host, series, claimed.get()).put());
@@ -118,7 +118,11 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
     PlannedSeries stopped =
         series.with(it -> it.removePosts(date.number()).setStoppedMs(host.nowMs()));
     return alerting(
-        host, series.isOld() ? stopped : stopped.revising(series, author, host.nowMs()));
+        host, isUpgraded(host) ? stopped.revising(series, author, host.nowMs()) : stopped);
+  }
+
+  private static boolean isUpgraded(HostSteps host) {
+    return host.onLoop(() -> host.services().writer().hasFormat(EntryCodec.TRANSACTION_FORMAT));
   }
 
   /** The managers' notification ends with its version, so only the last one of a stop has it. */
@@ -169,7 +173,7 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
 
   private static void drop(HostSteps host, PlannedSeries series) {
     long key = series.stored().getKey();
-    if (host.onLoop(() -> host.services().writer().hasFormat(EntryCodec.TRANSACTION_FORMAT))) {
+    if (isUpgraded(host)) {
       for (String owner : host.ask(Queries.recordOwners(RecordKind.ABSENCES, List.of(key)))) {
         write(host, RecordKind.ABSENCES.drop(owner, key, Command.RecordWrite.ANY));
       }

@@ -203,7 +203,10 @@ public final class PlannedSeries {
     return LocalDateTime.ofInstant(Instant.ofEpochMilli(ms), zone).truncatedTo(ChronoUnit.MINUTES);
   }
 
-  /** Converts a local time to cluster time. One that the clocks skip comes an hour later. */
+  /**
+   * Converts a local time to cluster time. One that the clocks skip comes later by as much, and one
+   * that they show twice is the first.
+   */
   public long millis(LocalDateTime local) {
     return local.atZone(zone).toInstant().toEpochMilli();
   }
@@ -211,6 +214,10 @@ public final class PlannedSeries {
   /** Returns the minutes on the local clock from one cluster time to another. */
   public int minutes(long fromMs, long toMs) {
     return Ints.saturatedCast(ChronoUnit.MINUTES.between(local(fromMs), local(toMs)));
+  }
+
+  public long startMs(Occurrence date) {
+    return millis(date.start());
   }
 
   /** Returns the cluster time at which a date is due to be posted. */
@@ -221,11 +228,11 @@ public final class PlannedSeries {
   /** Returns the cluster time at which a date's answers end. */
   public long deadlineMs(Occurrence date) {
     long endsMs = millis(date.start().minusMinutes(date.leadMinutes()));
-    return date.leadMinutes() < 0 ? endsMs : Math.min(endsMs, millis(date.start()));
+    return date.leadMinutes() < 0 ? endsMs : Math.min(endsMs, startMs(date));
   }
 
   public Sheet.Event event(Occurrence date) {
-    long startMs = millis(date.start());
+    long startMs = startMs(date);
     long endMs = millis(date.start().plusMinutes(date.durationMinutes()));
     // A start that the clocks skip can come after the local end.
     long realEndMs = startMs + TimeUnit.MINUTES.toMillis(date.durationMinutes());
@@ -271,9 +278,12 @@ public final class PlannedSeries {
     return new PlannedSeries(stored, change.apply(value.toBuilder().clearTold()).build());
   }
 
-  /** Replaces the plan, which erases all other texts. The record then needs log format 39. */
-  public PlannedSeries withPlan(Collection<Occurrence> planned, LocalDate lastDay) {
-    return with(it -> encode(it.setLastOptionId(lastOptionId()), planned, lastDay));
+  /**
+   * Replaces the plan, which erases all other texts. Of a posted date, it keeps only that the
+   * identities of its options are taken. The record then needs log format 39.
+   */
+  public PlannedSeries withPlan(Collection<Occurrence> dates, LocalDate lastDay) {
+    return with(it -> encode(it.setLastOptionId(lastOptionId()), dates, lastDay));
   }
 
   /**
@@ -309,22 +319,32 @@ public final class PlannedSeries {
       return 0;
     }
     Occurrence date = planned(number);
-    return date.isOn() && millis(date.start()) > nowMs ? millis(date.start()) : 0;
+    return date.isOn() && startMs(date) > nowMs ? startMs(date) : 0;
   }
 
   /** Confirms a date's post, which takes the place of its plan. */
   public PlannedSeries withPost(int number, long index) {
     PlannedSeries posted = with(it -> it.putPosts(number, index));
-    return isOld() ? posted : posted.withPlan(posted.planned().toList(), lastDay());
+    return isOld() ? posted : posted.withLastDay(lastDay());
+  }
+
+  /** Does the same as {@link #withPlan} for the present dates. It adds and removes none. */
+  public PlannedSeries withLastDay(LocalDate lastDay) {
+    return withPlan(planned().toList(), lastDay);
   }
 
   private StoredSeries.Builder encode(
-      StoredSeries.Builder record, Collection<Occurrence> planned, LocalDate lastDay) {
+      StoredSeries.Builder record, Collection<Occurrence> dates, LocalDate lastDay) {
     Map<String, Integer> texts = new LinkedHashMap<>();
     ToIntFunction<String> position = text -> texts.computeIfAbsent(text, any -> texts.size());
     record.clearCount().clearLeadMinutes().clearChanges().clearDates().clearTexts();
     IntStream.range(0, size()).forEach(any -> record.addDatesBuilder());
-    for (Occurrence date : planned) {
+    for (Occurrence date : dates) {
+      date.options()
+          .forEach(it -> record.setLastOptionId(Math.max(record.getLastOptionId(), it.id())));
+      if (record.getPostsOrDefault(date.number(), 0) != 0) {
+        continue;
+      }
       StoredSeries.Date.Builder encoded =
           record
               .getDatesBuilder(date.number())
@@ -341,7 +361,6 @@ public final class PlannedSeries {
             .addOptionIds(option.id())
             .addOptionTexts(position.applyAsInt(option.text()))
             .addPlaces(option.places());
-        record.setLastOptionId(Math.max(record.getLastOptionId(), option.id()));
       }
     }
     return record.addAllTexts(texts.keySet()).setLastDay((int) lastDay.toEpochDay());
