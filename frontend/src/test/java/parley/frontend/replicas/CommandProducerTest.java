@@ -153,7 +153,9 @@ class CommandProducerTest {
     assertThat(stream.submissions).isEmpty();
 
     IntStream.range(0, 3).forEach(i -> flood.add(post("f", i)));
-    questions.poll().run();
+    while (!questions.isEmpty()) {
+      questions.poll().run();
+    }
     producer.flush();
     assertThat(stream.entries(0))
         .map(it -> it.getPost().getAuthor())

@@ -24,6 +24,7 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Photos;
 import parley.log.GroupRef;
+import parley.log.SeriesRecords;
 import parley.proto.hw2.MessengerServerGrpc;
 import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddPictureRequest;
@@ -151,6 +152,13 @@ record Probes(
               .formatted(group.isNone() ? "none" : group.name(), name);
       return Stream.of(
           new Probe.Call(method, List.of((Message) ParleyClient.request(method, series)), false));
+    }
+    if (method.equals(ParleyGrpc.getSetAbsenceMethod())) {
+      String absence =
+          "user: '%s' id: %d first_day: '2096-10-02' last_day: '2096-10-02'"
+              .formatted(name, SeriesRecords.key(group.id(), 1));
+      return Stream.of(
+          new Probe.Call(method, List.of((Message) ParleyClient.request(method, absence)), false));
     }
     List<Predicate<FieldDescriptor>> choices = new ArrayList<>();
     choices.add(field -> true);
