@@ -112,22 +112,12 @@ test('a new option follows one that somebody has added to the post meanwhile', a
   const { browser, document, submit, type, text } = await changing(true);
   document.querySelector('[data-action=add-option]').click();
   await type('option', 'Injured');
-  const later = { ...SERIES, dates: [{ ...DATE, options: [{ text: 'Yes' }, { text: 'I can drive' }] }] };
+  const later = { ...SERIES, revision: 3, dates: [{ ...DATE, options: [{ text: 'Yes' }, { text: 'I can drive' }] }] };
   await submit();
-  await browser.take().answer(later);
+  await browser.take().answer({ reason: 'EDIT_CONFLICT' }, 412);
   await browser.take().answer(later);
   assert.match(text(), /changed in the meantime/);
   await submit();
-  await browser.take().answer(later);
-  assert.deepEqual(browser.take().body.options, [{ position: 2, text: 'Injured' }]);
-});
-
-test('after a conflict, the same change is sent for the new revision', async () => {
-  const { browser, submit, type } = await changing(false);
-  await type('location', 'Hall');
-  await submit();
-  await browser.take().answer({ reason: 'EDIT_CONFLICT' }, 412);
-  await browser.take().answer({ ...SERIES, revision: 3 });
-  await submit();
-  assert.deepEqual(browser.take().body, { number: 0, following: false, location: 'Hall', replaces: 3 });
+  const { options, replaces } = browser.take().body;
+  assert.deepEqual([options, replaces], [[{ position: 2, text: 'Injured' }], 3]);
 });

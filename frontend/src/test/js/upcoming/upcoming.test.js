@@ -32,7 +32,8 @@ async function show(entries, nextPageToken) {
   const { browser } = opened;
   const opening = (await opened.tab.load('features/upcoming/view.js')).upcomingView();
   await browser.advance(0);
-  await Promise.all(browser.requests.splice(0).map(each => each.answer({ entries, nextPageToken })));
+  await opened.take('/upcoming').answer({ entries, nextPageToken });
+  await Promise.all(browser.requests.splice(0).map(each => each.answer({})));
   const { element } = await opening;
   opened.document.body.append(element);
   const tap = (selector, fields) => opened.fire(element.querySelector(selector), 'click', fields);
@@ -61,7 +62,7 @@ test('only a change since the answer stands out, and no address is offered while
   const marks = [...element.querySelectorAll('article')].map(row => Boolean(row.querySelector('.caution')));
   assert.deepEqual(marks, [false, true, false, false]);
   assert.match(element.textContent, /<b>Match<\/b>.*Your answer: .?No.*Cancelled.*turned off/);
-  assert.ok(!element.querySelector('button'));
+  assert.ok(!element.querySelector('button:not([hidden])'));
 });
 
 test('one tap answers, also on the post, and a slow reload does not undo it', async () => {

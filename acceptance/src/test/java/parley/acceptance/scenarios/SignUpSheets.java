@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A team uses a sign-up sheet on its phones, in three languages. */
 interface SignUpSheets extends Operated {
+  String CONFIRM_ON_TOP = "dialog + dialog [data-action=confirm]";
+
   String MATCH = "Away match on Saturday. Who is coming?";
   String MOVED = "Home match on Saturday. Who is coming?";
   String COMES = ".poll-option:nth-of-type(1) ";

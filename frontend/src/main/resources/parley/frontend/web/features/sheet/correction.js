@@ -63,7 +63,7 @@ function optionFields(options) {
  * @property {(start: HTMLInputElement, time: string) => ReturnType<typeof import('./event.js').deadlineField>} endField
  * @property {(string | false)[]} notes
  * @property {() => Option[]} options as they are by now
- * @property {(change: Record<string, any>, moved: SheetEvent) => Promise<any>} save gets the changed fields, and those
+ * @property {(change: Record<string, any>, moved: SheetEvent) => Promise<void>} save gets the changed fields, and those
  *   of the event. After an EDIT_CONFLICT, it must be ready for another attempt
  */
 

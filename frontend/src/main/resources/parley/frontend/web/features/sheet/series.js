@@ -1,7 +1,7 @@
 /** What organizers can do with a series, and with its dates that are not posted yet. */
 import { t } from '../../i18n/translate.js';
 import { getSeries, seriesAddress } from '../../store/series.js';
-import { call, Refused, unlessGone } from '../../transport/call.js';
+import { call, unlessGone } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
@@ -10,6 +10,9 @@ import { openCorrection } from './correction.js';
 import { cancel } from './dialogs.js';
 import { clockMinutes, dayIn, deadlineField, timeText } from './event.js';
 import { DAY_MS, DAYS_MAX } from './repeat.js';
+
+/** The first date can move four weeks earlier, and the series can end before it. */
+const DAYS_BEFORE_MAX = 29;
 
 /** @typedef {{id: string, number?: number}} SeriesDate */
 /** @typedef {{kind: string, oldStartTime?: string, startTime?: string, posted?: boolean}} Effect */
@@ -91,7 +94,7 @@ export async function changeLastDay(date) {
   async function send() {
     const lastDay = input.value;
     const days = (Date.parse(lastDay) - Date.parse(series.firstDay)) / DAY_MS;
-    if (!(days >= -1 && days <= DAYS_MAX)) {
+    if (!(days >= -DAYS_BEFORE_MAX && days <= DAYS_MAX)) {
       throw wrong('lastDay', t('Choose a last day within a year of the start.'));
     } else if (lastDay !== series.lastDay) {
       await confirmEffects(title, condition => update(date, { lastDay, ...condition })).then(stayUnless);
@@ -145,21 +148,13 @@ export async function change(date, following) {
   const { author, text = '', event, options, deadlineTime } = latest;
   const title = following ? t('Change this and all following') : t('Change this date');
 
-  /** @param {Record<string, any>} body */
-  async function send(body) {
-    // A correction of a post does not change the revision of its series, but can take the position of a new option.
-    if (body.options && (await readDate(date)).options.length !== latest.options.length) {
-      throw new Refused(412, { reason: 'EDIT_CONFLICT' });
-    }
-    return update(date, { ...body, replaces: latest.revision });
-  }
-
   /** @type {import('./correction.js').Correction['save']} */
   async function save({ endTime = deadlineTime, ...others }, moved) {
     const times = timeChanges({ ...event, deadlineTime }, { ...event, ...moved, deadlineTime: endTime });
-    const body = { ...others, ...times, location: moved.location, following };
+    const body = { ...others, ...times, location: moved.location, following, replaces: latest.revision };
+    const send = (condition = {}) => update(date, { ...body, ...condition });
     try {
-      await (following ? confirmEffects(title, more => send({ ...body, ...more })).then(stayUnless) : send(body));
+      await (following ? confirmEffects(title, send).then(stayUnless) : send());
     } catch (/** @type {any} */ error) {
       latest = error.reason === 'EDIT_CONFLICT' ? await readDate(date) : latest;
       throw error;
