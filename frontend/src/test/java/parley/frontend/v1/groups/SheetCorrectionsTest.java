@@ -332,7 +332,7 @@ class SheetCorrectionsTest {
                 .getNotificationsList())
         .map(it -> SheetText.withSubjects(SheetText.vacancy(it), it).in(Language.ENGLISH))
         .containsExactly(
-            "A place became free on your sign-up · Drive",
+            "Somebody withdrew an answer from your sign-up · Drive",
             "Somebody withdrew an answer from your sign-up · Come");
     assertRefused(ErrorReason.POLL_ENDED, () -> answer(cy, 1));
     assertRefused(ErrorReason.POLL_ENDED, () -> answer(ann, 2));
