@@ -49,6 +49,7 @@ import picocli.CommandLine.Spec;
       "  million    a million members, against a hundredth of them",
       "  requests   the CPU time of common requests, in turn with the baseline",
       "  costs      what a post costs, beside the least that is possible here",
+      "  series     the CPU time of Upcoming and of a calendar, in home pages",
       "  clips      what uploads, conversions and viewers of videos cost",
       "  replay     a real trace, and the primary killed in the middle",
       "  faults     what every fault costs in every part: this takes hours"
@@ -194,6 +195,8 @@ final class EvaluationMain implements Callable<Integer> {
         "streams",
         (hosts, report) -> report.add("streams", Streams.run(hosts, 15_000, report.progress())));
     experiments.put("costs", (hosts, report) -> Costs.run(hosts, report, inARow));
+    experiments.put(
+        "series", (hosts, report) -> report.add("series", SeriesCosts.run(hosts, seconds)));
     experiments.put("clips", (hosts, report) -> Clips.run(hosts, report, seconds));
     experiments.put("replay", (hosts, report) -> replay(hosts));
     List<String> names = new ArrayList<>(experiments.keySet());
@@ -264,7 +267,7 @@ final class EvaluationMain implements Callable<Integer> {
 
   private static void prepare(LocalCluster hosts, String experiment)
       throws IOException, InterruptedException {
-    if (List.of("pages", "writes", "http", "posting", "ordinary", "cold", "warming")
+    if (List.of("pages", "writes", "http", "posting", "ordinary", "cold", "warming", "series")
         .contains(experiment)) {
       return; // They start their own builds.
     }

@@ -29,6 +29,7 @@ public final class SheetText {
   private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
 
   private static final Pattern WEB_ADDRESS = Pattern.compile("(?i)https?://\\S+");
+  private static final Pattern LINE_BREAK = Pattern.compile("\\R");
   private static final int TITLE_CHARS_MAX = 200;
 
   /** A push message has little room. */
@@ -56,7 +57,7 @@ public final class SheetText {
 
   /** Names a sheet in one line. A content warning stands in for the text that it hides. */
   public static String title(String written, String warning) {
-    String line = (warning.isBlank() ? written : warning).strip().split("\\R", 2)[0].strip();
+    String line = LINE_BREAK.split((warning.isBlank() ? written : warning).strip(), 2)[0].strip();
     return line.codePointCount(0, line.length()) <= TITLE_CHARS_MAX
         ? line
         : line.substring(0, line.offsetByCodePoints(0, TITLE_CHARS_MAX - 1)) + "…";

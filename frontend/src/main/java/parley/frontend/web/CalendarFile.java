@@ -1,20 +1,21 @@
 package parley.frontend.web;
 
-import com.google.common.base.Utf8;
+import com.google.common.base.CharMatcher;
 import com.google.common.primitives.Ints;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.i18n.Text;
 import parley.proto.v1.ListUpcomingResponse.Entry;
+import parley.proto.v1.ListUpcomingResponse.OwnPerson;
 import parley.proto.v1.SeriesDate;
 
 /**
@@ -23,11 +24,10 @@ import parley.proto.v1.SeriesDate;
  */
 final class CalendarFile {
   private static final int LINE_BYTES_MAX = 75;
-  private static final Pattern SPECIAL = Pattern.compile("[\\\\;,]");
   private static final Pattern LINE_BREAK = Pattern.compile("\\R");
-  private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
-  private static final DateTimeFormatter UTC =
-      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final CharMatcher CONTROL = CharMatcher.javaIsoControl();
+  private static final CharMatcher SPECIAL =
+      CharMatcher.anyOf("\\;,\u2028\u2029").or(CONTROL).precomputed();
 
   /** Leaves room for a member's answers between two revisions. */
   private static final long SEQUENCES_PER_REVISION = 1_000;
@@ -83,7 +83,8 @@ final class CalendarFile {
       time("DTEND", instant(end));
     }
     if (entry.getCancelled()) {
-      line("STATUS:CANCELLED");
+      // Some apps hide a cancelled event.
+      line(entry.getOnHold() ? "STATUS:TENTATIVE" : "STATUS:CANCELLED");
     }
     if (entry.getCancelled() || isDeclined(entry)) {
       line("TRANSP:TRANSPARENT");
@@ -98,9 +99,9 @@ final class CalendarFile {
 
   /**
    * Writes an event's version, which must grow whenever its text changes, or apps keep their copy.
-   * So the text may depend only on what this counts, the sheet's revision and the member's answer,
-   * and on what never changes, such as a group's name but not its display name. Both counts come
-   * from the log, so all hosts agree. An example ({@code CalendarsTest}):
+   * So the text may depend only on what this counts, the sheet's revision and the member's answer
+   * with her absences, and on what never changes, such as a group's name but not its display name.
+   * Both counts come from the log, so all hosts agree. An example ({@code CalendarsTest}):
    *
    * <ol>
    *   <li>A new event has the sequence 1000. Calendars may still hold a lower revision.
@@ -119,7 +120,7 @@ final class CalendarFile {
     long sequence = revisions * SEQUENCES_PER_REVISION + answers;
     if (isPlanned(entry)) {
       // A date of a series stays below the first version of its post.
-      sequence = Math.min(entry.getRevision(), SEQUENCES_PER_REVISION - 1);
+      sequence = Math.min(entry.getRevision() + answers, SEQUENCES_PER_REVISION - 1);
       changed = instant(entry.getUpdateTime()).minusSeconds(SEQUENCES_PER_REVISION - sequence);
     }
     line("SEQUENCE:" + Ints.saturatedCast(sequence));
@@ -129,7 +130,8 @@ final class CalendarFile {
 
   /** Options are free text, so only a "No" has a known meaning. */
   private static boolean isDeclined(Entry entry) {
-    return entry.getOwnChoicesCount() == 1 && SheetText.declines(entry.getOwnChoices(0));
+    return entry.getOwnChoicesCount() + entry.getOwnAwayCount() > 0
+        && entry.getOwnChoicesList().stream().allMatch(SheetText::declines);
   }
 
   /**
@@ -137,22 +139,38 @@ final class CalendarFile {
    * apps would silently keep showing outdated times.
    */
   CalendarFile addEndNotice(long nowMs, boolean isTurnedOff) {
+    String link = origin + "/upcoming";
+    return isTurnedOff
+        ? addNotice(
+            "off-",
+            nowMs,
+            "Parley: " + Text.of("Calendar addresses are turned off.").in(language),
+            link)
+        : addNotice(
+            "ended-",
+            nowMs,
+            Text.of("Your Parley calendar address has ended").in(language),
+            Text.of("Remove this calendar. Your events are at {link}", link).in(language));
+  }
+
+  /** Does the same to say that a limit has left out events. */
+  CalendarFile addLimitNotice(long nowMs) {
+    return addNotice(
+        "full-",
+        nowMs,
+        "Parley: " + Text.of("This calendar is too large to show all events.").in(language),
+        origin + "/upcoming");
+  }
+
+  private CalendarFile addNotice(String id, long nowMs, String summary, String description) {
     LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(nowMs), ZoneOffset.UTC);
-    beginEvent((isTurnedOff ? "off-" : "ended-") + today);
-    line("DTSTAMP:" + UTC.format(today.atStartOfDay(ZoneOffset.UTC)));
+    beginEvent(id + today);
+    time("DTSTAMP", today.atStartOfDay().toInstant(ZoneOffset.UTC));
     line("DTSTART;VALUE=DATE:" + today.format(DateTimeFormatter.BASIC_ISO_DATE));
     line("DTEND;VALUE=DATE:" + today.plusDays(2).format(DateTimeFormatter.BASIC_ISO_DATE));
     line("TRANSP:TRANSPARENT");
-    String link = origin + "/upcoming";
-    if (isTurnedOff) {
-      text("SUMMARY", "Parley: " + Text.of("Calendar addresses are turned off.").in(language));
-      text("DESCRIPTION", link);
-    } else {
-      text("SUMMARY", Text.of("Your Parley calendar address has ended").in(language));
-      text(
-          "DESCRIPTION",
-          Text.of("Remove this calendar. Your events are at {link}", link).in(language));
-    }
+    text("SUMMARY", summary);
+    text("DESCRIPTION", description);
     line("END:VEVENT");
     return this;
   }
@@ -180,13 +198,28 @@ final class CalendarFile {
         entry.getTitle().isEmpty() ? Text.of("sheet|Sign-up").in(language) : entry.getTitle();
     String title = entry.getGroup().isEmpty() ? subject : "[" + entry.getGroup() + "] " + subject;
     if (entry.getCancelled()) {
-      return Text.of("Cancelled: {title}", title).in(language);
+      return (entry.getOnHold()
+              ? Text.of("On hold: {title}", title)
+              : Text.of("Cancelled: {title}", title))
+          .in(language);
     }
-    List<String> notes = new ArrayList<>(entry.getOwnChoicesList());
-    if (entry.getWaits()) {
-      notes.add(Text.of("Waiting list").in(language));
+    List<String> notes = new ArrayList<>();
+    for (OwnPerson person : entry.getOwnPeopleList()) {
+      String waits = person.getWaits() ? " · " + Text.of("Waiting list").in(language) : "";
+      notes.add(
+          label(person.getId(), person.getName())
+              + String.join(" · ", person.getChoicesList())
+              + waits);
     }
-    return notes.isEmpty() ? title : title + " (" + String.join(" · ", notes) + ")";
+    entry
+        .getOwnAwayList()
+        .forEach(it -> notes.add(label(it.getId(), it.getName()) + Text.of("Away").in(language)));
+    return notes.isEmpty() ? title : title + " (" + String.join("; ", notes) + ")";
+  }
+
+  /** The member herself needs no name, and a removed one must not read as her. */
+  private static String label(long person, String name) {
+    return person == 0 ? "" : (name.isEmpty() ? "…" : name) + ": ";
   }
 
   private static Instant instant(Timestamp time) {
@@ -199,29 +232,44 @@ final class CalendarFile {
     line("UID:parley-" + id);
   }
 
+  /** Writes the digits itself, because a formatter would take most of a calendar's time. */
   private void time(String name, Instant time) {
-    line(name + ":" + UTC.format(time));
+    LocalDateTime utc = LocalDateTime.ofEpochSecond(time.getEpochSecond(), 0, ZoneOffset.UTC);
+    int day = utc.getYear() * 10_000 + utc.getMonthValue() * 100 + utc.getDayOfMonth();
+    int clock = utc.getHour() * 10_000 + utc.getMinute() * 100 + utc.getSecond();
+    file.append(name).append(':').append(day).append(1_000_000 + clock).append("Z\r\n");
+    // The leading 1 has kept the hour's zeros.
+    file.setCharAt(file.length() - "ThhmmssZ\r\n".length(), 'T');
   }
 
   private void text(String name, String value) {
-    if (!value.isEmpty()) {
-      String escaped = SPECIAL.matcher(value).replaceAll("\\\\$0");
-      line(name + ":" + LINE_BREAK.matcher(escaped).replaceAll("\\\\n"));
+    if (SPECIAL.matchesAnyOf(value)) {
+      String escaped = value.replace("\\", "\\\\").replace(";", "\\;").replace(",", "\\,");
+      line(name + ":" + CONTROL.replaceFrom(LINE_BREAK.matcher(escaped).replaceAll("\\\\n"), ' '));
+    } else if (!value.isEmpty()) {
+      line(name + ":" + value);
     }
   }
 
   /** Folds a long line between two characters. */
   private void line(String line) {
-    int bytes = 0;
-    for (int codePoint : CONTROL.matcher(line).replaceAll(" ").codePoints().toArray()) {
-      int size = codePoint < 0x80 ? 1 : Utf8.encodedLength(Character.toString(codePoint));
+    int from = 0;
+    for (int at = 0, bytes = 0; at < line.length(); at++) {
+      char next = line.charAt(at);
+      // The first half of a surrogate pair counts for both.
+      int size =
+          next < 0x80
+              ? 1
+              : next < 0x800
+                  ? 2
+                  : Character.isHighSurrogate(next) ? 4 : Character.isLowSurrogate(next) ? 0 : 3;
       if (bytes + size > LINE_BYTES_MAX) {
-        file.append("\r\n ");
+        file.append(line, from, at).append("\r\n ");
+        from = at;
         bytes = 1;
       }
-      file.appendCodePoint(codePoint);
       bytes += size;
     }
-    file.append("\r\n");
+    file.append(line.substring(from)).append("\r\n");
   }
 }

@@ -1,6 +1,5 @@
 package parley.frontend.web;
 
-import com.google.common.hash.Hashing;
 import com.google.rpc.ErrorInfo;
 import io.grpc.Status;
 import java.util.Map;
@@ -8,15 +7,19 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import parley.frontend.call.AccessToken;
 import parley.frontend.error.ApiError;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetNotice;
 import parley.frontend.v1.posts.UpcomingMethod;
+import parley.log.EntryCodec;
 import parley.log.TokenRights;
 import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListUpcomingRequest;
+import parley.proto.v1.ListUpcomingResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
@@ -67,11 +70,18 @@ record CalendarRoutes(LongSupplier clusterMs) {
     Language language = request.value("lang").map(Language::accepted).orElseGet(request::language);
     CalendarFile file = new CalendarFile(request.origin(), language);
     Request own = Webhook.authorized(request, token).withScope(TokenScope.CALENDAR);
+    // A tag is the version of the events, followed by all else on which their text depends.
+    String style = "-" + language.tag() + "-" + EntryCodec.FORMAT + "\"";
+    Matcher tag =
+        Pattern.compile("\"(\\w+)" + Pattern.quote(style))
+            .matcher(request.header("if-none-match").orElse(""));
+    String known = tag.find() ? tag.group(1) : "";
     var question =
         ListUpcomingRequest.newBuilder()
             .setUser(token.user())
             .setForCalendar(true)
-            .setWithSeries(true);
+            .setWithSeries(true)
+            .setKnownVersion(known);
     return own.call(ParleyGrpc.getListUpcomingMethod(), question.build())
         .handle(
             (calendar, failure) -> {
@@ -89,18 +99,21 @@ record CalendarRoutes(LongSupplier clusterMs) {
                     .addEndNotice(clusterMs.getAsLong(), isTurnedOff)
                     .toResponse();
               }
-              file.subscribedAs(calendar.getCalendarName());
-              // Some apps do not show an event's URL.
-              calendar.getEntriesList().forEach(entry -> file.add(entry, file.link(entry)));
-              return unlessKnown(request, file.toResponse());
+              String version = calendar.getVersion();
+              Response response =
+                  !known.isEmpty() && known.equals(version)
+                      ? new Response(304, Map.of(), new byte[0], null)
+                      : write(file, calendar);
+              return (version.isEmpty() ? response : response.with("etag", "\"" + version + style))
+                  .with("cache-control", "private, no-cache");
             });
   }
 
-  private static Response unlessKnown(Request request, Response file) {
-    String tag = "\"" + Hashing.sha256().hashBytes(file.body()) + "\"";
-    boolean isKnown = request.header("if-none-match").orElse("").contains(tag);
-    return (isKnown ? new Response(304, Map.of(), new byte[0], null) : file)
-        .with("etag", tag)
-        .with("cache-control", "private, no-cache");
+  private Response write(CalendarFile file, ListUpcomingResponse calendar) {
+    file.subscribedAs(calendar.getCalendarName());
+    // Some apps do not show an event's URL.
+    calendar.getEntriesList().forEach(entry -> file.add(entry, file.link(entry)));
+    return (calendar.getIncomplete() ? file.addLimitNotice(clusterMs.getAsLong()) : file)
+        .toResponse();
   }
 }

@@ -25,7 +25,7 @@ final class Compression {
           String.join(
               "|",
               "/v1/(announcements|cluster|community|groups|posts|users|users:batchGet)",
-              "/v1/users/[^/:]+(/(home|posts|followees|followers|reactions/\\w+))?",
+              "/v1/users/[^/:]+(/(home|posts|upcoming|followees|followers|reactions/\\w+))?",
               "/v1/groups/[^/:]+(/(posts|members))?",
               "/v1/posts/\\d+(/thread)?",
               "/v1/pins/[^/:]+",

@@ -32,6 +32,7 @@ class CompressionTest {
   @ValueSource(
       strings = {
         "/v1/users/ann/home?pageSize=30",
+        "/v1/users/ann/upcoming",
         "/v1/users:batchGet",
         "/v1/groups/4b/posts",
         "/api/v1/timelines/home"

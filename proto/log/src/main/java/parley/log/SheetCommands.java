@@ -31,6 +31,9 @@ public interface SheetCommands {
     /** The most answers of one user on sheets that are not released. Outcomes depend on it. */
     public static final int PER_USER_MAX = 1_000;
 
+    /** The most people in one answer. */
+    public static final int PEOPLE_MAX = 10;
+
     private static final int TICKETS_PER_INDEX = 32;
 
     /** One choice of one person. Its ticket is 0 on a sheet without a waiting list. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Poll;
@@ -108,28 +109,34 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     } else {
       sheet.own().ifPresent(held -> addOwn(held, claims, results));
     }
-    int version = ownVersion(post, claims.sheet(), results);
     if (claims.sheet().hasSeries()) {
       results.addAllOwnAbsences(Absences.on(reads.community(), claims.sheet(), user));
-      version +=
-          new Absences(reads.community(), claims.sheet().getSeries().getId()).of(user).getVersion();
     }
-    return results.setOwnAnswerVersion(version).build();
+    return results.setOwnAnswerVersion(ownVersion(post, claims.sheet(), results)).build();
   }
 
   /**
    * Counts the beginning and the end of each of the caller's answers, and with a waiting list also
-   * the end of her wait. An end has no posting, but a list's length includes erased answers, and
-   * all except the one in force have ended. That one may be too new for the index, so only those
-   * before it are read.
+   * the end of each person's wait and the removal of her name. An end has no posting, but a list's
+   * length includes erased answers, and all except the one in force have ended. That one may be too
+   * new for the index, so only those before it are read.
    */
   private int ownVersion(long post, Sheet sheet, PollResults.Builder results) {
     long inForce = results.getOwnAnswer();
     long[] key = {PostingKind.MY_VOTES.mine(visibility.callerId(), post)};
     int ended = reads.lengths(key, inForce == 0 ? upToIndex : inForce - 1)[0];
-    int perAnswer = sheet.getWaitingList() ? 3 : 2;
-    boolean waits = results.getOwnClaimsList().stream().anyMatch(SheetClaim::getWaits);
-    return perAnswer * ended + (inForce == 0 ? 0 : perAnswer - (waits ? 2 : 1));
+    int perAnswer =
+        sheet.getSeveralPeople()
+            ? 2 + 2 * Command.Answer.PEOPLE_MAX
+            : sheet.getWaitingList() ? 3 : 2;
+    List<SheetClaim> claims = results.getOwnClaimsList();
+    int toCome =
+        people(claims, SheetClaim::getWaits) + people(claims, it -> !it.getName().isEmpty());
+    return perAnswer * ended + (inForce == 0 ? 0 : perAnswer - 1 - toCome);
+  }
+
+  private static int people(List<SheetClaim> claims, Predicate<SheetClaim> which) {
+    return (int) claims.stream().filter(which).map(SheetClaim::getPerson).distinct().count();
   }
 
   /** Finds the step that has made a sheet final. */

@@ -10,6 +10,7 @@ import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.SeriesRecords;
 import parley.proto.records.StoredAbsences;
+import parley.proto.store.Absence;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.SheetReply;
 import parley.proto.store.SheetRequest;
@@ -49,6 +50,13 @@ record SeriesQuery(LookupRequest request, TimelineReads reads, Visibility visibi
       return Optional.empty();
     }
     StoredAbsences own = new Absences(community(), stored.put().key()).of(request.getCaller());
+    // A change concerns one person, so it takes at most one nameless person away.
+    long nameless =
+        own.getAbsencesList().stream()
+            .filter(it -> it.getName().isEmpty())
+            .map(Absence::getPerson)
+            .distinct()
+            .count();
     return Optional.of(
         SheetReply.Series.newBuilder()
             .setAuthor(author)
@@ -57,7 +65,7 @@ record SeriesQuery(LookupRequest request, TimelineReads reads, Visibility visibi
             .setValue(stored.put().value())
             .setOrganizes(organizes)
             .addAllAbsences(own.getAbsencesList())
-            .setAbsencesVersion(own.getVersion())
+            .setAbsencesVersion(2 * own.getVersion() + (int) nameless)
             .build());
   }
 

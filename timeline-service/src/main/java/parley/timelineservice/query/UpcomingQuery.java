@@ -1,11 +1,14 @@
 package parley.timelineservice.query;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import parley.log.Command;
 import parley.log.PostingKind;
+import parley.log.RecordKind;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.SheetReply;
 import parley.timelineservice.state.members.Users;
@@ -29,9 +32,34 @@ record UpcomingQuery(LookupRequest request, TimelineReads reads, Visibility visi
       reply.addAllIndexes(sheets.concerning(request.getCaller(), groups, limit()));
     }
     if (request.getSheet().getClosedSinceMs() != 0 && visibility.callerId() != Users.UNKNOWN) {
-      reply.addAllClosed(closed(groups));
+      closings(groups).forEach(it -> reply.addClosed(it.index()).setOldestClosedMs(it.timeMs()));
     }
-    return reply.build();
+    return (request.getSheet().getWithVersion() ? reply.setVersion(version(reply)) : reply).build();
+  }
+
+  /**
+   * Hashes all that a calendar shows of these sheets. Each edit changes a post's additions. An
+   * answer on a closed sheet never changes, except for its names.
+   */
+  private long version(SheetReply.Builder sheets) {
+    Hasher hash = Hashing.farmHashFingerprint64().newHasher();
+    TreeSet<Long> posts = new TreeSet<>(sheets.getIndexesList());
+    posts.addAll(sheets.getClosedList());
+    for (TimelineReads.IndexedEntry found : reads.commands(posts)) {
+      if (found.entry().command() instanceof Command.Post post
+          && visibility.mayRead(found.index(), found.entry())) {
+        hash.putLong(found.index()).putInt(post.more().hashCode());
+      }
+    }
+    new PollQuery(reads, visibility, request.getAppliedIndex())
+        .results(sheets.getIndexesList())
+        .forEach((post, results) -> hash.putLong(post).putInt(results.getOwnAnswerVersion()));
+    reads
+        .community()
+        .records()
+        .of(request.getCaller(), RecordKind.ANSWER_NAME.number())
+        .forEach(name -> hash.putLong(name.put().key()));
+    return hash.hash().asLong();
   }
 
   /** Returns the caller's groups that the request is about. */
@@ -42,7 +70,7 @@ record UpcomingQuery(LookupRequest request, TimelineReads reads, Visibility visi
         .toList();
   }
 
-  private List<Long> closed(List<Integer> groups) {
+  private List<Command.Step> closings(List<Integer> groups) {
     IndexRange all = new IndexRange(0, reads.appliedIndex(), false);
     long[] keys =
         LongStream.concat(
@@ -60,7 +88,6 @@ record UpcomingQuery(LookupRequest request, TimelineReads reads, Visibility visi
         .limit(limit())
         .map(index -> (Command.Step) reads.withoutTexts(index).command())
         .takeWhile(closing -> closing.timeMs() >= request.getSheet().getClosedSinceMs())
-        .map(Command.Step::index)
         .toList();
   }
 

@@ -1,5 +1,7 @@
 package parley.timelineservice.store;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,6 +64,10 @@ public final class StoredTimeline implements TimelineReads {
   private final Community community;
   private final Removals removals;
   private final CommandReader.PostCache posts = new CommandReader.PostCache();
+
+  /** The steps that have closed sheets. They never change, and each calendar reads hundreds. */
+  private final Cache<Long, Entry> closings =
+      Caffeine.newBuilder().executor(Runnable::run).maximumSize(10_000).build();
 
   private final PendingChanges changes;
   private final ReplyLists replies;
@@ -443,7 +449,14 @@ public final class StoredTimeline implements TimelineReads {
   @Override
   public Entry withoutTexts(long index) {
     requireApplied(index);
-    return slotsFrom(index, true, 0).get(0).withoutTexts(index).entryAt(index);
+    Entry entry = closings.getIfPresent(index);
+    if (entry == null) {
+      entry = slotsFrom(index, true, 0).get(0).withoutTexts(index).entryAt(index);
+      if (entry.command() instanceof Command.Step step && step.action().hasClose()) {
+        closings.put(index, entry);
+      }
+    }
+    return entry;
   }
 
   private CommandReader newReader() {

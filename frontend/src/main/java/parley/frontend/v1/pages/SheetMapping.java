@@ -267,16 +267,20 @@ public final class SheetMapping {
     return change.getKind() == Change.Kind.TIME || change.getKind() == Change.Kind.LOCATION;
   }
 
+  /** Also asks the clock, because hosts close only the sheets in memory, and not always at once. */
+  public static boolean isFinal(PollResults results, long endsMs, Sheet.Event event, long nowMs) {
+    return results.getClosed() || nowMs >= Poll.closesMs(endsMs, event) + Poll.GRACE_MS;
+  }
+
   static void addResults(
       PollResults results, boolean withOwn, long nowMs, parley.proto.v1.Poll.Builder poll) {
     for (int i = 0; i < Math.min(poll.getOptionsCount(), results.getWaitingCount()); i++) {
       poll.getOptionsBuilder(i).setWaitingCount(results.getWaiting(i));
     }
     var sheet = poll.getSheetBuilder();
-    // Hosts close only the sheets that they have in memory, and not always at once.
-    boolean isOver =
-        nowMs >= Poll.closesMs(millis(poll.getEndTime()), decode(sheet.getEvent())) + Poll.GRACE_MS;
-    sheet.setIsFinal(results.getClosed() || isOver).setCorrectable(true);
+    sheet
+        .setIsFinal(isFinal(results, millis(poll.getEndTime()), decode(sheet.getEvent()), nowMs))
+        .setCorrectable(true);
     if (withOwn) {
       boolean isBeforeEvent =
           !sheet.getIsFinal()

@@ -33,7 +33,6 @@ import parley.proto.v1.ErrorReason;
  * ticket, and so its place or its position. Immutable.
  */
 record NewAnswer(Tally tally, List<Choice> choices) {
-  private static final int PEOPLE_MAX = 10;
   private static final int NAME_CHARS_MAX = 50;
 
   /** One option of one person, who is 0 for the member herself. */
@@ -41,7 +40,8 @@ record NewAnswer(Tally tally, List<Choice> choices) {
 
   /** Validates the people of a request, as far as that needs no read. */
   static void check(AnswerSheetRequest request) {
-    InputRules.checkCount("people", request.getPeopleCount(), PEOPLE_MAX, "people", "per answer");
+    InputRules.checkCount(
+        "people", request.getPeopleCount(), Command.Answer.PEOPLE_MAX, "people", "per answer");
     InputRules.checkCount(
         "people.choices",
         request.getPeopleList().stream().mapToInt(Person::getChoicesCount).sum(),

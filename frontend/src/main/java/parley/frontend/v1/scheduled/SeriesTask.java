@@ -118,7 +118,10 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
     PlannedSeries stopped =
         series.with(it -> it.removePosts(date.number()).setStoppedMs(host.nowMs()));
     return alerting(
-        host, series.isOld() ? stopped : stopped.revising(series, author, host.nowMs()));
+        host,
+        series.isOld()
+            ? stopped.with(it -> it.setRevision(it.getRevision() + 1))
+            : stopped.revising(series, author, host.nowMs()));
   }
 
   /** The managers' notification ends with its version, so only the last one of a stop has it. */

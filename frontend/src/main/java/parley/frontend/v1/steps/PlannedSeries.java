@@ -167,6 +167,27 @@ public final class PlannedSeries {
         .mapToObj(this::planned);
   }
 
+  /** Returns the numbers of the dates without a post that exist, and start after a cluster time. */
+  public IntStream coming(long nowMs) {
+    return IntStream.range(0, overMs() > nowMs ? size() : 0)
+        .filter(number -> value.getPostsOrDefault(number, 0) == 0)
+        .filter(number -> !plan.getDates(number).getCutOff() && millis(start(number)) > nowMs);
+  }
+
+  /** Returns the indexes of as many of the last posts as can be due at once; none after the end. */
+  public List<Long> newestPosts(long nowMs) {
+    return value.getPostsMap().values().stream()
+        .filter(index -> index != 0)
+        .collect(
+            Comparators.greatest(
+                overMs() > nowMs ? value.getDaysAhead() / 7 + 1 : 0, Long::compare));
+  }
+
+  /** Returns the start of a date that has no post yet. */
+  public LocalDateTime start(int number) {
+    return regularStart(number).plusMinutes(plan.getDates(number).getShiftMinutes());
+  }
+
   /** Returns the date that is never posted. It has all changes to following dates. */
   public Occurrence regular() {
     return planned(size() - 1);
@@ -184,7 +205,7 @@ public final class PlannedSeries {
     return new Occurrence(
         number,
         plan.getTexts(date.getText()),
-        regularStart(number).plusMinutes(date.getShiftMinutes()),
+        start(number),
         date.getDurationMinutes(),
         date.getLeadMinutes(),
         plan.getTexts(date.getLocation()),

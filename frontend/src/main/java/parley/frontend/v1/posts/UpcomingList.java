@@ -1,0 +1,358 @@
+package parley.frontend.v1.posts;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import parley.frontend.i18n.SheetText;
+import parley.frontend.replicas.LoggedPost;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.v1.pages.PollMapping;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.SheetMapping;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.GroupAccess;
+import parley.frontend.v1.steps.Occurrence;
+import parley.frontend.v1.steps.PlannedSeries;
+import parley.log.Poll;
+import parley.log.SeriesRecords;
+import parley.proto.store.PollResults;
+import parley.proto.store.Sheet;
+import parley.proto.store.SheetClaim;
+import parley.proto.store.SheetReply;
+import parley.proto.store.SheetRequest;
+import parley.proto.v1.ListUpcomingRequest;
+import parley.proto.v1.ListUpcomingResponse;
+import parley.proto.v1.ListUpcomingResponse.Entry;
+import parley.proto.v1.Post;
+import parley.proto.v1.SeriesDate;
+import parley.proto.v1.Sheet.Person;
+
+/**
+ * Merges a member's sheets with the planned dates of her series. It orders them first, and builds
+ * only the entries that it returns. For one attempt of one call.
+ */
+final class UpcomingList {
+  private static final int SHEETS_MAX = 1_000;
+  private static final int UNPAGED_MAX = 500;
+  private static final int PAST_AT_ONCE = 100;
+
+  /** A year of nearly 200 weekly series. */
+  private static final int CALENDAR_DATES_MAX = 10_000;
+
+  /** How long a calendar keeps an event after its sheet was closed. */
+  private static final Duration PAST = Duration.ofDays(60);
+
+  /** This many posts of any length fit into one answer of a replica. */
+  private static final int POSTS_AT_ONCE = 50;
+
+  private static final int POSTS_FOR_ANY = 5;
+
+  /** Absences are deleted with their series, so their version then jumps to this maximum. */
+  private static final int ABSENCES_GONE = 500;
+
+  /**
+   * The place of an entry in the list, and so a cursor. A date keeps it when it is posted.
+   *
+   * @param series 0 for a single sheet, whose number is its index
+   */
+  record Position(long ms, long series, long number) {
+    static final Comparator<Position> ORDER =
+        Comparator.comparingLong(Position::ms)
+            .thenComparingLong(Position::series)
+            .thenComparingLong(Position::number);
+
+    static Optional<Position> parse(String token) {
+      long[] parts = new long[3];
+      String[] words = token.split("-", parts.length);
+      for (int i = 0; i < words.length; i++) {
+        parts[i] = SheetMethods.position(words[i]);
+      }
+      return Optional.of(new Position(parts[0], parts[1], parts[2])).filter(it -> !token.isEmpty());
+    }
+
+    String token() {
+      return ms + "-" + series + "-" + number;
+    }
+  }
+
+  /** An entry that is not built yet. */
+  private record Row(Position position, Supplier<Entry> entry) {}
+
+  private final Call call;
+  private final ListUpcomingRequest request;
+  private final long nowMs;
+  private final Comparator<Position> order;
+  private final SheetRequest.Builder which = SheetRequest.newBuilder();
+  private final Supplier<Map<Long, PlannedSeries>> series;
+
+  /** The series whose planned dates the request asks for. */
+  private final List<PlannedSeries> plans;
+
+  private final Set<Long> readPosts = new HashSet<>();
+  private final List<Row> posted = new ArrayList<>();
+
+  /** The dates that have a post, without their times. Their series may not know that yet. */
+  private final Set<Position> postedDates = new HashSet<>();
+
+  private final ListUpcomingResponse.Builder response = ListUpcomingResponse.newBuilder();
+
+  UpcomingList(Call call, ListUpcomingRequest request) {
+    this.call = call;
+    this.request = request;
+    nowMs = call.services().time().nowMs();
+    order = request.getPast() ? Position.ORDER.reversed() : Position.ORDER;
+    if (!request.getGroup().isEmpty()) {
+      which.setGroup(GroupAccess.find(call, request.getUser(), request.getGroup()).ref().id());
+    }
+    SheetRequest all = which.build();
+    series =
+        Suppliers.memoize(
+            () ->
+                Maps.uniqueIndex(
+                    PlannedSeries.read(call, all.toBuilder()), it -> it.stored().getKey()));
+    // A date moves from its series to the sheets, so reading the series last could miss it.
+    plans =
+        request.getWithSeries() && !request.getPast()
+            ? List.copyOf(series.get().values())
+            : List.of();
+    which.setPart(SheetRequest.Part.UPCOMING).setClosedSinceMs(request.getPast() ? 1 : 0);
+  }
+
+  ListUpcomingResponse any() {
+    read(find(request.getPast() ? PAST_AT_ONCE : UNPAGED_MAX));
+    return add(sorted(Stream.concat(posted.stream(), planned())), 1).clearIncomplete().build();
+  }
+
+  ListUpcomingResponse unpaged() {
+    read(find(request.getPast() ? PAST_AT_ONCE : UNPAGED_MAX));
+    return add(withPlanned(UNPAGED_MAX), request.getPast() ? PAST_AT_ONCE : Integer.MAX_VALUE)
+        .build();
+  }
+
+  /**
+   * Past events come from the replica in the order of their closing, which follows their start. So
+   * an unread one starts before the last that was read has closed.
+   */
+  ListUpcomingResponse page(Optional<Position> after, int size) {
+    for (int limit = request.getPast() ? PAST_AT_ONCE : SHEETS_MAX; ; limit *= 2) {
+      SheetReply sheets = find(Math.min(limit, SHEETS_MAX));
+      read(sheets);
+      List<Row> rows =
+          sorted(
+              Stream.concat(posted.stream(), planned())
+                  .filter(row -> after.isEmpty() || order.compare(row.position, after.get()) > 0));
+      boolean isCertain =
+          !response.getIncomplete()
+              || sheets.getIndexesCount() < limit
+                  && rows.size() > size
+                  && sheets.getOldestClosedMs() != 0
+                  && rows.get(size - 1).position.ms > sheets.getOldestClosedMs();
+      if (isCertain || limit >= SHEETS_MAX) {
+        return add(rows, size)
+            .setIncomplete(!isCertain)
+            .setNextPageToken(rows.size() > size ? rows.get(size - 1).position.token() : "")
+            .build();
+      }
+    }
+  }
+
+  /** Reads no post if the version of all inputs is the known one. */
+  ListUpcomingResponse calendar(String knownVersion) {
+    which.setClosedSinceMs(nowMs - PAST.toMillis()).setWithVersion(true);
+    SheetReply sheets = find(SHEETS_MAX);
+    response.setCalendarName(call.services().settings().name());
+    Hasher version =
+        Hashing.murmur3_128()
+            .newHasher()
+            .putUnencodedChars(response.getCalendarName())
+            .putLong(sheets.getVersion());
+    for (PlannedSeries one : plans) {
+      version
+          .putLong(one.stored().getIndex())
+          .putInt(one.stored().getAbsencesVersion())
+          .putLong(one.coming(nowMs).count());
+    }
+    // Without the series, the version would lack the absences.
+    boolean isCovered =
+        sheets.getVersion() != 0 && request.getWithSeries() && !response.getIncomplete();
+    response.setVersion(isCovered ? version.hash().toString() : "");
+    if (isCovered && response.getVersion().equals(knownVersion)) {
+      return response.build();
+    }
+    call.sync(); // Otherwise a slower replica could give this version older posts.
+    read(sheets);
+    add(withPlanned(CALENDAR_DATES_MAX), Integer.MAX_VALUE);
+    return (response.getIncomplete() ? response.clearVersion() : response).build();
+  }
+
+  private SheetReply find(int limit) {
+    SheetReply sheets = call.ask(Lookup.sheets(which.setLimit(limit)));
+    response.setIncomplete(sheets.getIndexesCount() == limit || sheets.getClosedCount() == limit);
+    return sheets;
+  }
+
+  private List<Row> sorted(Stream<Row> rows) {
+    return rows.sorted(Comparator.comparing(Row::position, order)).toList();
+  }
+
+  private List<Row> withPlanned(int limit) {
+    List<Row> planned = sorted(planned());
+    response.setIncomplete(response.getIncomplete() || planned.size() > limit);
+    return sorted(Stream.concat(posted.stream(), planned.stream().limit(limit)));
+  }
+
+  private ListUpcomingResponse.Builder add(List<Row> rows, int limit) {
+    rows.stream().limit(limit).forEach(row -> response.addEntries(row.entry.get()));
+    return response.setIncomplete(response.getIncomplete() || rows.size() > limit);
+  }
+
+  /** Reads the posts. A new one reaches the replica's list a moment after its series has it. */
+  private void read(SheetReply sheets) {
+    Set<Long> posts = new LinkedHashSet<>(sheets.getIndexesList());
+    posts.addAll(sheets.getClosedList());
+    plans.forEach(one -> posts.addAll(one.newestPosts(nowMs)));
+    posts.removeIf(post -> !readPosts.add(post));
+    for (List<Long> some :
+        Lists.partition(List.copyOf(posts), request.getAny() ? POSTS_FOR_ANY : POSTS_AT_ONCE)) {
+      Lookup lookup = new Lookup().commands(some);
+      some.forEach(lookup::poll);
+      Lookup.Found found = call.ask(lookup);
+      found
+          .reply()
+          .getPollsMap()
+          .forEach((index, results) -> found.logged(index).ifPresent(post -> offer(post, results)));
+      if (request.getAny() && !posted.isEmpty()) {
+        break;
+      }
+    }
+  }
+
+  private void offer(LoggedPost post, PollResults results) {
+    Poll poll = Poll.in(post.post()).orElseThrow();
+    Sheet sheet = poll.sheet().orElseThrow();
+    long startMs = sheet.getEvent().getStartMs();
+    long id = sheet.getSeries().getId();
+    long number = sheet.hasSeries() ? sheet.getSeries().getNumber() : post.index();
+    postedDates.add(new Position(0, id, number));
+    boolean isFinal = SheetMapping.isFinal(results, poll.endsMs(), sheet.getEvent(), nowMs);
+    boolean isOpen = !isFinal && !poll.endedEarly() && nowMs < poll.endsMs();
+    if ((request.getForCalendar() || isFinal == request.getPast()) && (startMs != 0 || isOpen)) {
+      Position position = new Position(startMs == 0 ? poll.endsMs() : startMs, id, number);
+      posted.add(new Row(position, () -> entry(post, sheet, results)));
+    }
+  }
+
+  /** Only organizers and calendars get the dates of a stopped series. */
+  private Stream<Row> planned() {
+    return plans.stream()
+        .filter(one -> !one.isStopped() || one.stored().getOrganizes() || request.getForCalendar())
+        .flatMap(one -> one.coming(nowMs).mapToObj(number -> row(one, number)))
+        .filter(
+            row ->
+                !postedDates.contains(new Position(0, row.position.series, row.position.number)));
+  }
+
+  private Row row(PlannedSeries one, int number) {
+    return new Row(
+        new Position(one.millis(one.start(number)), one.stored().getKey(), number),
+        () -> entry(one, one.planned(number)));
+  }
+
+  private Entry entry(LoggedPost found, Sheet sheet, PollResults results) {
+    Post post = PostMapping.encode(found);
+    var poll = PollMapping.withResults(post.getPoll(), results, true, nowMs);
+    Entry.Builder entry =
+        UpcomingMethod.describe(post)
+            .setEnded(poll.getEnded())
+            .setOrganizes(poll.getSheet().getOrganizes())
+            .setWaits(results.getOwnClaimsList().stream().anyMatch(SheetClaim::getWaits))
+            .setOwnAnswerOutdated(poll.getSheet().getOwnAnswerOutdated())
+            .setOwnAnswerVersion(results.getOwnAnswerVersion())
+            .addAllOwnChoices(texts(post, results.getOwnClaimsList()));
+    for (Person person : poll.getSheet().getOwnPeopleList()) {
+      List<SheetClaim> claims =
+          results.getOwnClaimsList().stream()
+              .filter(it -> it.getPerson() == person.getId())
+              .toList();
+      entry
+          .addOwnPeopleBuilder()
+          .setId(person.getId())
+          .setName(person.getName())
+          .addAllChoices(texts(post, claims))
+          .setWaits(person.getWaitingCount() > 0);
+    }
+    if (sheet.hasSeries()) {
+      addSeason(entry, LocalDate.ofEpochDay(SeriesRecords.dayOf(sheet.getEvent())));
+    }
+    return (request.getWithPolls() ? entry.setPoll(poll) : entry).build();
+  }
+
+  private Entry entry(PlannedSeries one, Occurrence date) {
+    boolean isOnHold = one.isStopped() && request.getForCalendar() && !date.skipped();
+    Entry.Builder entry =
+        Entry.newBuilder()
+            .setAuthor(one.stored().getAuthor())
+            .setGroup(one.group().name())
+            .setTitle(SheetText.title(date.text(), one.more().warning()))
+            .setCreateTime(PostMapping.time(one.value().getCreatedMs()))
+            .setUpdateTime(PostMapping.time(one.value().getChangedMs()))
+            .setEvent(SheetMapping.encode(one.event(date)))
+            .setEndTime(PostMapping.time(one.deadlineMs(date)))
+            .setRevision(one.value().getRevision())
+            .setCancelled(date.skipped() || isOnHold)
+            .setOnHold(isOnHold)
+            .setOrganizes(one.stored().getOrganizes());
+    entry.setSeries(
+        SeriesDate.newBuilder()
+            .setId(one.stored().getKey())
+            .setNumber(date.number())
+            .setCreateTime(entry.getCreateTime()));
+    if (!one.isStopped()) {
+      entry.setPublishTime(PostMapping.time(one.publishMs(date)));
+    }
+    addSeason(entry, date.start().toLocalDate());
+    return entry.build();
+  }
+
+  /** The answer may be newer than the post, and have an option that was just added. */
+  private static List<String> texts(Post post, List<SheetClaim> claims) {
+    return SheetMapping.options(claims).stream()
+        .filter(choice -> choice < post.getPoll().getOptionsCount())
+        .map(choice -> post.getPoll().getOptions(choice).getText())
+        .toList();
+  }
+
+  /** Adds the absences and their version from the same read, so that the two agree. */
+  private void addSeason(Entry.Builder entry, LocalDate day) {
+    PlannedSeries one = series.get().get(entry.getSeries().getId());
+    int version =
+        one == null
+            ? ABSENCES_GONE
+            : Math.min(one.stored().getAbsencesVersion(), ABSENCES_GONE - 1);
+    entry
+        .setDay(day.toString())
+        .setSeriesExists(one != null)
+        .setOwnAnswerVersion(entry.getOwnAnswerVersion() + version);
+    if (one != null && one.stored().getAbsencesCount() > 0) {
+      SeriesRecords.on((int) day.toEpochDay(), one.stored().getAbsencesList()).stream()
+          .filter(
+              it ->
+                  entry.getOwnPeopleList().stream().noneMatch(own -> own.getId() == it.getPerson()))
+          .forEach(it -> entry.addOwnAway(SheetMapping.person(it)));
+    }
+  }
+}
