@@ -82,7 +82,7 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
     Optional<Occurrence> next =
         series
             .planned()
-            .filter(it -> it.isOn() && !series.isStopped() && series.millis(it.start()) > nowMs)
+            .filter(it -> it.isOn() && !series.isStopped() && series.startMs(it) > nowMs)
             .min(Comparator.comparing(Occurrence::start));
     if (claimed.isPresent() && !series.value().getDeleted()) {
       write(host, publish(host, series, claimed.get()).put());
@@ -119,9 +119,13 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
         series.with(it -> it.removePosts(date.number()).setStoppedMs(host.nowMs()));
     return alerting(
         host,
-        series.isOld()
-            ? stopped.with(it -> it.setRevision(it.getRevision() + 1))
-            : stopped.revising(series, author, host.nowMs()));
+        isUpgraded(host)
+            ? stopped.revising(series, author, host.nowMs())
+            : stopped.with(it -> it.setRevision(it.getRevision() + 1)));
+  }
+
+  private static boolean isUpgraded(HostSteps host) {
+    return host.onLoop(() -> host.services().writer().hasFormat(EntryCodec.TRANSACTION_FORMAT));
   }
 
   /** The managers' notification ends with its version, so only the last one of a stop has it. */
@@ -172,7 +176,7 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
 
   private static void drop(HostSteps host, PlannedSeries series) {
     long key = series.stored().getKey();
-    if (host.onLoop(() -> host.services().writer().hasFormat(EntryCodec.TRANSACTION_FORMAT))) {
+    if (isUpgraded(host)) {
       for (String owner : host.ask(Queries.recordOwners(RecordKind.ABSENCES, List.of(key)))) {
         write(host, RecordKind.ABSENCES.drop(owner, key, Command.RecordWrite.ANY));
       }
