@@ -11,7 +11,7 @@ const AREAS = {
   invitations: /^features\/invitation\//,
   groups: /^features\/group\/|^store\/groups/,
   members: /^features\/(member|standing)\//,
-  sheets: /^features\/(sheet|poll|upcoming)\/|^store\/(sheet|ballot)/,
+  sheets: /^features\/(sheet|poll|upcoming)\/|^store\/(sheet|series|ballot)/,
   people: /^features\/(profile|people|lists|tags|moderation)\/|^store\/people|^widgets\/relations/,
   posts: /^(?!transport\/|widgets\/(dialog|form|saving)\.js|api\.js)/,
 };

@@ -31,8 +31,8 @@ export const skip = date =>
 
 /** @param {Effect} effect */
 function effectRow({ kind, oldStartTime = '', startTime = oldStartTime }) {
-  const time = timeText(startTime);
-  return h('li', {}, kind === 'MOVED' ? t('{time} instead of {old}', { time, old: timeText(oldStartTime) }) : time);
+  const [time, old] = [startTime, oldStartTime || startTime].map(it => timeText(it).replaceAll(' ', '\u00A0'));
+  return h('li', {}, kind === 'MOVED' ? t('{time} instead of {old}', { time, old }) : time);
 }
 
 /** Lists the dates that a change concerns, with what cannot be undone first. @param {Effect[]} effects */

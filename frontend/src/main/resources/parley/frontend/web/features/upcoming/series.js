@@ -36,6 +36,7 @@ function seriesRow(series) {
 export const seriesSection = group =>
   showingLoaded(
     h('section', { class: 'series-list' }),
-    () => listSeries(group),
+    // Another revision alone must not redraw the list, which would close its menu.
+    async () => (await listSeries(group)).map(series => ({ ...series, revision: undefined, absences: undefined })),
     all => all.length > 0 && [h('h2', {}, t('plural|Series')), h('div', { class: 'list' }, all.map(seriesRow))],
   );
