@@ -23,6 +23,7 @@ public interface SheetCommands {
       List<Long> people,
       List<Long> tickets,
       List<Boolean> waited,
+      String by,
       long timeMs)
       implements OfPost {
     /** The most answers on one sheet. Outcomes depend on it. */
@@ -30,6 +31,9 @@ public interface SheetCommands {
 
     /** The most answers of one user on sheets that are not released. Outcomes depend on it. */
     public static final int PER_USER_MAX = 1_000;
+
+    /** The most people in one answer. */
+    public static final int PEOPLE_MAX = 10;
 
     private static final int TICKETS_PER_INDEX = 32;
 
@@ -58,7 +62,7 @@ public interface SheetCommands {
         long timeMs) {
       this(
           name, author, index, choices, places, endsMs, revision, replaces, readIndex, List.of(),
-          List.of(), List.of(), timeMs);
+          List.of(), List.of(), "", timeMs);
     }
 
     /** Returns the choices, once the answer has taken effect at this index. */

@@ -118,7 +118,10 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
     PlannedSeries stopped =
         series.with(it -> it.removePosts(date.number()).setStoppedMs(host.nowMs()));
     return alerting(
-        host, isUpgraded(host) ? stopped.revising(series, author, host.nowMs()) : stopped);
+        host,
+        isUpgraded(host)
+            ? stopped.revising(series, author, host.nowMs())
+            : stopped.with(it -> it.setRevision(it.getRevision() + 1)));
   }
 
   private static boolean isUpgraded(HostSteps host) {
