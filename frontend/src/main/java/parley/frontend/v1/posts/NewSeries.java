@@ -140,20 +140,13 @@ final class NewSeries {
     LocalDate lastDay =
         SeriesMethods.lastDay(request.getLastDay(), day, day.plusDays(PlannedSeries.DAYS_MAX));
     List<Occurrence> dates = new ArrayList<>();
-    for (int number = 0; number < series.size(); number++) {
-      LocalDateTime start = series.regularStart(number);
-      boolean isCutOff = start.toLocalDate().isAfter(lastDay);
+    String location = event.getLocation();
+    for (int at = 0; at < series.size(); at++) {
+      LocalDateTime start = series.regularStart(at);
+      boolean isAfter = start.toLocalDate().isAfter(lastDay);
       dates.add(
           new Occurrence(
-              number,
-              first.text(),
-              start,
-              duration,
-              lead,
-              event.getLocation(),
-              options,
-              false,
-              isCutOff));
+              at, first.text(), start, duration, lead, location, options, false, isAfter));
     }
     return series.withPlan(dates, lastDay);
   }

@@ -55,11 +55,11 @@ final class SeriesChange {
     LocalDate first = series.regularStart(0).toLocalDate();
     // A date that was moved can lie before the first day, or more than a year after it.
     LocalDate earliest = first.minusDays(DateChange.SHIFT_DAYS_MAX + 1);
-    LocalDate latest = Comparators.max(series.lastDay(), first.plusDays(PlannedSeries.DAYS_MAX));
+    LocalDate latest = Comparators.max(before.lastDay(), first.plusDays(PlannedSeries.DAYS_MAX));
     lastDay =
         request.hasLastDay()
             ? SeriesMethods.lastDay(request.getLastDay(), earliest, latest)
-            : series.lastDay();
+            : before.lastDay();
     if (namesFields()) {
       changeFields();
     }
@@ -236,13 +236,11 @@ final class SeriesChange {
   /** Returns the next version of the record; empty if the request changes nothing. */
   Optional<PlannedSeries> next() {
     boolean resumes = request.getResume() && series.isStopped();
-    if (!resumes && after.equals(before.dates()) && lastDay.equals(series.lastDay())) {
+    if (!resumes && after.equals(before.dates()) && lastDay.equals(before.lastDay())) {
       return Optional.empty();
     }
-    PlannedSeries next =
-        series
-            .withPlan(after.values(), lastDay)
-            .with(it -> it.setStoppedMs(resumes ? 0 : it.getStoppedMs()));
+    PlannedSeries next = series.withPlan(after.values(), lastDay);
+    next = resumes ? next.with(it -> it.clearStoppedMs()) : next;
     return Optional.of(next.revising(series, user.name(), nowMs));
   }
 }

@@ -1,7 +1,9 @@
 package parley.frontend.v1.posts;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +13,8 @@ import java.util.TreeMap;
 import parley.frontend.call.InputRules;
 import parley.frontend.error.ApiError;
 import parley.frontend.i18n.SheetText;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.SheetMapping;
@@ -19,6 +23,7 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Occurrence;
 import parley.frontend.v1.steps.Occurrence.Option;
 import parley.frontend.v1.steps.PlannedSeries;
+import parley.log.Command;
 import parley.proto.store.Absence;
 import parley.proto.store.Sheet;
 import parley.proto.v1.ErrorReason;
@@ -60,6 +65,32 @@ record SeriesDates(
     return all;
   }
 
+  /** Returns the last day. Before log format 39, a post could move past the stored one. */
+  LocalDate lastDay() {
+    return dates.values().stream()
+        .filter(Occurrence::isOn)
+        .map(date -> date.start().toLocalDate())
+        .reduce(series.lastDay(), Comparators::max);
+  }
+
+  /** Fails if a post only seems to be deleted, because a change would leave it behind. */
+  void requireAllPosts(Call call) {
+    List<Long> missing =
+        List.copyOf(
+            Maps.filterKeys(series.value().getPostsMap(), it -> !dates.containsKey(it)).values());
+    if (!missing.isEmpty()
+        && call
+            .ask(Reader.HOST.withGroups(), new Lookup().commands(missing))
+            .commands()
+            .values()
+            .stream()
+            .anyMatch(Command.Post.class::isInstance)) {
+      throw new ApiError(
+          ErrorReason.SHEET_AUTHOR_ONLY,
+          "a block hides the posted dates from you: ask another organizer to change the series");
+    }
+  }
+
   private Occurrence posted(int number, Tally tally) {
     Sheet.Event event = tally.sheet().getEvent();
     return new Occurrence(
@@ -93,7 +124,7 @@ record SeriesDates(
   /** Returns a series with the dates that have not begun. */
   Series.Builder encode(Call call) {
     long nowMs = call.services().time().nowMs();
-    Series.Builder encoded = describe(series);
+    Series.Builder encoded = describe(series).setLastDay(lastDay().toString());
     dates.values().stream()
         .filter(date -> !date.cutOff() && series.startMs(date) > nowMs)
         .forEach(date -> encoded.addDates(encode(call, date)));

@@ -238,6 +238,7 @@ public record SeriesMethods(PersonalRulesCache personal) {
         requireAuthorCanPost(call, series);
       }
       SeriesDates before = SeriesDates.read(call, series);
+      before.requireAllPosts(call);
       SeriesChange change = new SeriesChange(call, user, before, request);
       Optional<PlannedSeries> next = change.next();
       if (next.isPresent()
@@ -284,24 +285,20 @@ public record SeriesMethods(PersonalRulesCache personal) {
    */
   static boolean maybeCorrect(Call call, NamedUser user, Tally tally, PostChange change) {
     Sheet.SeriesDate date = tally.sheet().getSeries();
-    if (tally.sheet().hasSeries()
-        && change instanceof PostChange.Edit edit
-        && call.services().writer().hasFormat(EntryCodec.TRANSACTION_FORMAT)) {
-      Optional<PlannedSeries> found =
-          PlannedSeries.find(call, date.getId())
-              .filter(it -> it.value().getCreatedMs() == date.getCreatedMs());
-      if (found.isPresent()) {
-        PlannedSeries series = found.get();
-        Sheet.Event event = edit.more().poll().flatMap(Poll::sheet).orElseThrow().getEvent();
-        LocalDate day = series.local(event.getStartMs()).toLocalDate();
-        PlannedSeries next =
-            series
-                .withLastDay(Comparators.max(day, series.lastDay()))
-                .revising(series, user.name(), call.services().time().nowMs());
-        return maybeWrite(call, user, next, tally.write(call, user, change).commands());
-      }
+    Optional<PlannedSeries> found =
+        date.getId() != 0 && call.services().writer().hasFormat(EntryCodec.TRANSACTION_FORMAT)
+            ? PlannedSeries.find(call, date.getId())
+                .filter(it -> it.value().getCreatedMs() == date.getCreatedMs())
+            : Optional.empty();
+    if (found.isEmpty() || !(change instanceof PostChange.Edit edit)) {
+      return tally.maybeChange(call, user, change);
     }
-    return tally.maybeChange(call, user, change);
+    PlannedSeries series = found.get();
+    long startMs = edit.more().poll().flatMap(Poll::sheet).orElseThrow().getEvent().getStartMs();
+    LocalDate lastDay = Comparators.max(series.local(startMs).toLocalDate(), series.lastDay());
+    PlannedSeries next =
+        series.withLastDay(lastDay).revising(series, user.name(), call.services().time().nowMs());
+    return maybeWrite(call, user, next, tally.write(call, user, change).commands());
   }
 
   private EndSeriesResponse end(Call call, EndSeriesRequest request) {

@@ -62,7 +62,7 @@ public final class PlannedSeries {
     template = more.poll().orElseThrow();
     zone = ZoneId.of(rules().getEvent().getTimeZone());
     first = local(rules().getEvent().getStartMs());
-    plan = isOld() && value.getCount() > 0 ? upgraded() : value;
+    plan = value.getCount() > 0 ? upgraded() : value;
   }
 
   /** Decodes a record, unless it is erased. */

@@ -26,7 +26,8 @@ final class Club implements AutoCloseable {
   final GroupRef group;
   long id;
 
-  Club() {
+  Club(int logFormat) {
+    store.setFormat(logFormat);
     store.setTime(instant("03-12T09:00").toEpochMilli());
     ann = Person.signUp(cluster, "ann", 1);
     bob = Person.signUp(cluster, "bob", 2);

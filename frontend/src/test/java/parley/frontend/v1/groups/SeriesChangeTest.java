@@ -25,6 +25,7 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.SheetCommands.SheetWork;
 import parley.log.Standing;
@@ -40,7 +41,7 @@ import parley.proto.v1.Series;
  */
 @Tag("exhaustive")
 class SeriesChangeTest {
-  @AutoClose private final Club club = new Club();
+  @AutoClose private final Club club = new Club(EntryCodec.FORMAT);
   private final FakeStore store = club.store;
   private final Person ann = club.ann;
   private final Person bob = club.bob;
@@ -361,12 +362,12 @@ class SeriesChangeTest {
   }
 
   @Test
-  void aManagerWhoHasBlockedTheAuthorChangesAllDatesOrNone() {
+  void aManagerFromWhomABlockHidesThePostsChangesNothing() {
     create(mondays());
     store.commit(new Command.Block("ann", "bob", false));
 
-    catchThrowable(() -> club.update(ann, "last_day: '2027-03-21'"));
-    assertThat(club.starts()).isIn(List.of("03-15T18:00*", "03-22T18:00* off"), List.of("x"));
+    assertRefused(ErrorReason.SHEET_AUTHOR_ONLY, () -> club.update(ann, "last_day: '2027-03-21'"));
+    assertThat(club.starts()).hasSize(5);
   }
 
   @Test
@@ -385,7 +386,8 @@ class SeriesChangeTest {
     for (int number = 0; number < texts.size(); number++) {
       String request = "user: ME id: %d number: %d text: '%s'";
       bob.call(
-          ParleyGrpc.getUpdateSeriesMethod(), request.formatted(club.id, number, texts.get(number)));
+          ParleyGrpc.getUpdateSeriesMethod(),
+          request.formatted(club.id, number, texts.get(number)));
     }
     assertThat(club.series().getDatesList()).map(Series.Date::getText).isEqualTo(texts);
   }
@@ -393,12 +395,16 @@ class SeriesChangeTest {
   /** Returns how many dates were added, moved and removed, and the first; the newest first. */
   private static List<String> notices(Person user) {
     String request = "user: ME known_kinds: 'SERIES_CHANGED' kinds: SERIES_CHANGED";
-    return user.call(ParleyGrpc.getListNotificationsMethod(), request).getNotificationsList().stream()
+    return user
+        .call(ParleyGrpc.getListNotificationsMethod(), request)
+        .getNotificationsList()
+        .stream()
         .map(it -> it.getDates())
         .map(
             it ->
                 "+%d ~%d -%d %s"
-                    .formatted(it.getAdded(), it.getMoved(), it.getRemoved(), local(it.getFirstTime())))
+                    .formatted(
+                        it.getAdded(), it.getMoved(), it.getRemoved(), local(it.getFirstTime())))
         .toList();
   }
 

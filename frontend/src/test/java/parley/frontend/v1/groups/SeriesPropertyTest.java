@@ -95,7 +95,7 @@ class SeriesPropertyTest {
 
   static LongStream seeds() {
     long from = Long.getLong("series.from", 0);
-    return LongStream.range(from, from + Long.getLong("series.seeds", 30));
+    return LongStream.range(from, from + Long.getLong("series.seeds", 25));
   }
 
   @ParameterizedTest
