@@ -37,6 +37,9 @@ record CalendarRoutes(LongSupplier clusterMs) {
   private static final Set<Status.Code> ENDED =
       Set.of(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED, Status.Code.NOT_FOUND);
 
+  private static final Set<TokenRights> ADDRESSES =
+      Set.of(TokenRights.CALENDAR, TokenRights.CALENDAR_WITH_NAMES);
+
   void addTo(Router router) {
     router.add("GET /hooks/{token}/calendar.ics", this::calendar);
     router.add("GET /v1/posts/{index}/event.ics", CalendarRoutes::event);
@@ -89,7 +92,7 @@ record CalendarRoutes(LongSupplier clusterMs) {
                 throw new CompletionException(failure);
               }
               // A token with further rights must never be worth giving to a provider.
-              if (failure != null || !own.rights().equals(TokenRights.CALENDAR)) {
+              if (failure != null || !ADDRESSES.contains(own.rights())) {
                 boolean isTurnedOff =
                     failure != null
                         && ApiError.detail(failure, ErrorInfo.class)

@@ -22,6 +22,10 @@ public record TokenRights(long scopes, boolean isScript, int group) {
   /** A calendar address. Another company holds it, so it lacks even {@link TokenScope#ANY}. */
   public static final TokenRights CALENDAR = new TokenRights(TokenScope.CALENDAR.bit(), true, 0);
 
+  /** The same for an address that may name the people for whom its owner answers. */
+  public static final TokenRights CALENDAR_WITH_NAMES =
+      new TokenRights(CALENDAR.scopes | TokenScope.CALENDAR_NAMES.bit(), true, 0);
+
   /** Creates the rights of a sign-in. */
   public TokenRights(long scopes) {
     this(scopes, false, 0);

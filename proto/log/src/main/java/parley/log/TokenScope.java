@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * {@link #ACCOUNT}. The log stores ordinals, so only append constants.
  */
 public enum TokenScope {
-  /** Every token has this scope, except {@link TokenRights#CALENDAR}. */
+  /** Every token has this scope, except a calendar address. */
   ANY,
   /** Only a token for the whole account has this scope. */
   ACCOUNT,
@@ -47,7 +47,9 @@ public enum TokenScope {
   /** Posting plain text to {@link TokenRights#group}. Apps cannot ask for it. */
   POST_GROUP(WRITE_STATUSES),
   /** Reading the own calendar, from {@link EntryCodec#ORGANIZER_FORMAT}. Apps cannot ask for it. */
-  CALENDAR(READ_STATUSES);
+  CALENDAR(READ_STATUSES),
+  /** Reading the names of her people there, from {@link EntryCodec#TRANSACTION_FORMAT}. */
+  CALENDAR_NAMES(READ_STATUSES);
 
   /** The scopes for which apps can ask. */
   public static final Set<TokenScope> OF_APPS =

@@ -1,8 +1,8 @@
 package parley.timelineservice.state;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import parley.log.Command;
 import parley.log.Entry;
@@ -38,7 +38,7 @@ final class Transactions {
   /** Admits one record, one change of each post, and any number of steps that only notify. */
   private static boolean isWellFormed(List<Entry> entries) {
     Entry first = entries.get(0);
-    Set<Long> changed = new HashSet<>();
+    Set<Long> changed = new TreeSet<>();
     long sequence = first.sequence();
     for (Entry entry : entries) {
       Command command = entry.command();

@@ -16,6 +16,7 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.TokenRights;
 import parley.log.TokenScope;
@@ -87,14 +88,15 @@ public final class ScriptTokenMethod {
     }
     switch (request.getAccess()) {
       case POST_TO_GROUP -> call.rules().checkAsked("group", request.getGroup());
-      case READ, POST, CALENDAR -> {
+      case READ, POST, CALENDAR, CALENDAR_WITH_NAMES -> {
         if (!request.getGroup().isEmpty()) {
           throw new InvalidInput("group", "only the access POST_TO_GROUP is limited to a group");
         }
       }
       default ->
           throw new InvalidInput(
-              "access", "the access must be READ, POST, POST_TO_GROUP or CALENDAR");
+              "access",
+              "the access must be READ, POST, POST_TO_GROUP, CALENDAR or CALENDAR_WITH_NAMES");
     }
   }
 
@@ -107,6 +109,10 @@ public final class ScriptTokenMethod {
     } else if (request.getAccess() == Access.CALENDAR) {
       call.requireCalendars();
       return TokenRights.CALENDAR;
+    } else if (request.getAccess() == Access.CALENDAR_WITH_NAMES) {
+      call.requireCalendars();
+      call.requireFormat(EntryCodec.TRANSACTION_FORMAT);
+      return TokenRights.CALENDAR_WITH_NAMES;
     }
     // This only gives an early error. The log checks the role for each post.
     GroupView group = GroupAccess.find(call, request.getGroup());

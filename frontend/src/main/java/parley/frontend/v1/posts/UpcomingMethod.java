@@ -82,6 +82,10 @@ public record UpcomingMethod() {
                 .addAllOwnPeople(entry.getOwnPeopleList())
                 .addAllOwnAway(entry.getOwnAwayList())
                 .addAllOwnChoices(entry.getOwnChoicesList());
+        if (!call.caller().rights().allows(TokenScope.CALENDAR_NAMES)) {
+          copy.getOwnPeopleBuilderList().forEach(it -> it.clearId().clearName());
+          copy.getOwnAwayBuilderList().forEach(it -> it.clearId().clearName());
+        }
         if (entry.hasSeries()) {
           copy.setSeries(entry.getSeries());
         }

@@ -47,7 +47,9 @@ class UpcomingTest {
     cy = Person.signUp(cluster, "cy", 3);
     store.createGroup("class5b", "ann", "bob", "cy");
     var token =
-        cy.call(ParleyGrpc.getCreateScriptTokenMethod(), "user: ME label: 'x' access: CALENDAR");
+        cy.call(
+            ParleyGrpc.getCreateScriptTokenMethod(),
+            "user: ME label: 'x' access: CALENDAR_WITH_NAMES");
     address = "/hooks/" + token.getToken() + "/calendar.ics";
   }
 
@@ -282,6 +284,29 @@ class UpcomingTest {
     assertThat(changed(1)).isEqualTo("A (…: Yes; Max: Yes · Waiting list; Tom: Away)");
     bob.call(ParleyGrpc.getEndSeriesMethod(), "user: ME id: " + id);
     assertThat(changed(1)).isEqualTo("A (…: Yes; Max: Yes · Waiting list)");
+  }
+
+  @Test
+  void anAddressNamesNoChildUnlessItWasCreatedForThat() throws Exception {
+    long id = series("A", 2);
+    away(id, "name: 'Tom'", 11, true);
+    answer(cy, list("").getEntries(0).getIndex(), "people { name: 'Mia' choices: 0 }");
+    String token =
+        cy.call(ParleyGrpc.getCreateScriptTokenMethod(), "user: ME label: 'y' access: CALENDAR")
+            .getToken();
+
+    assertThat(cluster.browser(2).get("/hooks/" + token + "/calendar.ics").body())
+        .contains("A (Yes)", "A (Away)")
+        .doesNotContain("Mia", "Tom");
+    assertThat(
+            cluster
+                .parleyClient(1, "Bearer " + token)
+                .call(
+                    ParleyGrpc.getListUpcomingMethod(),
+                    "user: 'cy' for_calendar: true with_series: true")
+                .toString())
+        .contains("own_people", "own_away")
+        .doesNotContain("Mia", "Tom");
   }
 
   @Test

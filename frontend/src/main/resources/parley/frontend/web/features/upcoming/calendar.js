@@ -7,6 +7,7 @@ import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
 import { h } from '../../widgets/dom.js';
+import { choice } from '../../widgets/form.js';
 import { copyable, isCalendar, requestToken, showOnce, tokenRow } from '../settings/script-tokens.js';
 
 const redraw = async () => tell('redraw');
@@ -20,10 +21,12 @@ async function create() {
     ),
     t('A new password, or signing out on all devices, ends the address. Your calendar then says so.'),
   ].map(text => h('p', {}, text));
+  const names = choice({ type: 'checkbox', name: 'names' }, t('Also name the people for whom I answer'));
   async function submit() {
-    ({ token } = await requestToken({ label: t('Calendar'), access: 'CALENDAR' }));
+    const access = names.firstChild.checked ? 'CALENDAR_WITH_NAMES' : 'CALENDAR';
+    ({ token } = await requestToken({ label: t('Calendar'), access }));
   }
-  await ask(t('Add to my calendar'), consequences, t('Create address'), submit, 'primary');
+  await ask(t('Add to my calendar'), [...consequences, names], t('Create address'), submit, 'primary');
   if (token && me() === owner) {
     const address = `${location.origin}/hooks/${token}/calendar.ics?lang=${locale}`;
     const href = address.replace(/^https?:/, 'webcal:');
