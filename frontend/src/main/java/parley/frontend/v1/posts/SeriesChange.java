@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -141,16 +142,8 @@ final class SeriesChange {
       throw SeriesMethods.conflict(); // A host is posting it right now.
     }
     boolean isMoved = !old.start().equals(date.start());
-    if (date.isOn()
-        && (isMoved || !old.isOn())
-        && after.values().stream()
-            .anyMatch(
-                it -> it != date && it.isOn() && series.startMs(it) == series.startMs(date))) {
-      throw new InvalidInput(
-          "start_time",
-          ErrorReason.DATE_TAKEN,
-          "another date starts at {} too: choose another time, or skip that date first",
-          date.start());
+    if (date.isOn() && (isMoved || !old.isOn())) {
+      requireFree(series, after.values(), date.number(), series.startMs(date));
     }
     if (post != null) {
       if (old.skipped()) {
@@ -177,6 +170,19 @@ final class SeriesChange {
           effect.setKind(effect.hasStartTime() ? Effect.Kind.ADDED : Effect.Kind.REMOVED).build());
     } else if (effect.hasStartTime()) {
       effects.add(effect.setKind(isMoved ? Effect.Kind.MOVED : Effect.Kind.CHANGED).build());
+    }
+  }
+
+  /** Fails if a date other than the one with this number starts at a cluster time. */
+  static void requireFree(
+      PlannedSeries series, Collection<Occurrence> dates, int number, long startMs) {
+    if (dates.stream()
+        .anyMatch(it -> it.number() != number && it.isOn() && series.startMs(it) == startMs)) {
+      throw new InvalidInput(
+          "start_time",
+          ErrorReason.DATE_TAKEN,
+          "another date starts at {} too: choose another time, or skip that date first",
+          series.local(startMs));
     }
   }
 

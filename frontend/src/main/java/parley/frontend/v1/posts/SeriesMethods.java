@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import parley.frontend.call.CommandResult;
@@ -23,6 +24,7 @@ import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Occurrence;
 import parley.frontend.v1.steps.PlannedSeries;
 import parley.frontend.v1.steps.RequestIds;
 import parley.frontend.v1.steps.Rpc;
@@ -295,6 +297,10 @@ public record SeriesMethods(PersonalRulesCache personal) {
     }
     PlannedSeries series = found.get();
     long startMs = edit.more().poll().flatMap(Poll::sheet).orElseThrow().getEvent().getStartMs();
+    if (startMs != tally.sheet().getEvent().getStartMs()) {
+      Collection<Occurrence> dates = SeriesDates.read(call, series).dates().values();
+      SeriesChange.requireFree(series, dates, date.getNumber(), startMs);
+    }
     LocalDate lastDay = Comparators.max(series.local(startMs).toLocalDate(), series.lastDay());
     PlannedSeries next =
         series.withLastDay(lastDay).revising(series, user.name(), call.services().time().nowMs());

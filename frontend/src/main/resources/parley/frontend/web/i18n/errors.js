@@ -165,7 +165,7 @@ function causeOf(reason, metadata) {
     case 'SCHEDULED_POST_NOT_FOUND':
       return t('This post has already been published or deleted.');
     case 'INVALID_PUBLISH_TIME':
-      return t('Choose a time in the future.');
+      return metadata.start ? t('Choose a time before the event starts.') : t('Choose a time in the future.');
     case 'TALK_NOT_FOUND':
       return t('This conversation is no longer available.');
     case 'MESSAGE_NOT_FOUND':

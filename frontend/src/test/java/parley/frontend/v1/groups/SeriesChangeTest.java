@@ -294,6 +294,7 @@ class SeriesChangeTest {
 
     assertRefusedOn(
         "04-05T18:00", ErrorReason.DATE_TAKEN, move(3, "03-29T18:00") + "following: true");
+    assertRefused(ErrorReason.DATE_TAKEN, () -> correct(0, event("03-29T18:00")));
   }
 
   @ParameterizedTest

@@ -264,6 +264,10 @@ final class SeriesModel {
       close(date);
     }
     if (!date.begins.equals(old.begins)) {
+      refuseIf(
+          dates.stream().anyMatch(it -> it != date && it.isOn() && it.begins.equals(date.begins)),
+          ErrorReason.DATE_TAKEN,
+          "");
       lastDay = Collections.max(List.of(lastDay, date.start.toLocalDate()));
     }
   }

@@ -162,11 +162,16 @@ function seriesWords({ group, dates: { added, moved, removed, firstTime } = {} }
 }
 
 /** An option without a limit has no place that could become free. @param {Notice} notification */
-function vacancyWords({ post, freedOptions }) {
+function vacancyWords({ post, freedOptions, time }) {
+  const { poll } = postOf(post);
   /** @type {{places?: number}[]} */
-  const options = postOf(post).poll?.options ?? [];
+  const options = poll?.options ?? [];
   const freesPlace = freedOptions?.length ? freedOptions.every(i => options[i]?.places) : options.some(it => it.places);
-  return freesPlace ? t('A place became free on your sign-up') : t('Somebody withdrew an answer from your sign-up');
+  // After the deadline, the author also hears of a place that has passed to the waiting list.
+  const mayBeTaken = poll?.sheet?.waitingList && Date.parse(time) >= Date.parse(poll.endTime);
+  return freesPlace && !mayBeTaken
+    ? t('A place became free on your sign-up')
+    : t('Somebody withdrew an answer from your sign-up');
 }
 
 /** Returns the changes or options that a notification names, unless a content warning hides them. @param {Notice} notification */
