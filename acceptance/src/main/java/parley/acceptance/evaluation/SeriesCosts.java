@@ -15,11 +15,13 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.Table;
@@ -33,8 +35,12 @@ import parley.acceptance.evaluation.reading.ProcessorTime;
 final class SeriesCosts {
   private static final int SERIES = 20;
   private static final int PAST_WEEKS = 8;
-  private static final int WARM_UP_TURNS = 2;
+  private static final int WARM_UP_TURNS = 3;
   private static final int TURNS = 3;
+
+  /** With a single request at a time, waking the threads would make a home page look dearer. */
+  private static final int AT_ONCE = 8;
+
   private static final String HOME = "a home page";
 
   private final HttpClient client =
@@ -64,7 +70,7 @@ final class SeriesCosts {
     call("POST /v1/groups", "{'user': 'ann', 'group': 'club'}");
     Instant now = Instant.now().truncatedTo(ChronoUnit.HOURS);
     for (int i = SERIES * PAST_WEEKS; i > 0; i--) {
-      String post = "{%s}".formatted(sheet(now.minus(Duration.ofHours(8L * i))));
+      String post = "{%s}".formatted(sheet(now.minus(Duration.ofHours(48 + 8L * i))));
       String index = call("POST /v1/groups/club/posts", post).get("index").getAsString();
       answer(index);
       call("PATCH /v1/posts/" + index + "/sheet", "{'user': 'ann', 'end': true}");
@@ -77,7 +83,7 @@ final class SeriesCosts {
               .formatted(sheet(first), LocalDate.ofInstant(first, ZoneOffset.UTC).plusDays(363)));
     }
     new ProgressWait(Duration.ofSeconds(60))
-        .await("each series has a post", () -> posted().size() == SERIES);
+        .await("only the first dates are open", () -> posted().stream().map(it -> it.getAsJsonObject().has("series")).toList().equals(Collections.nCopies(SERIES, true)));
     for (JsonElement entry : posted()) {
       answer(entry.getAsJsonObject().get("index").getAsString());
     }
@@ -149,8 +155,12 @@ final class SeriesCosts {
         rows.put(
             "an unchanged calendar", new Row(request(calendar).header("if-none-match", tag), 304));
       }
+      ProcessorTime rest = ProcessorTime.of(hosts);
+      TimeUnit.MILLISECONDS.sleep(turn < 0 ? 1 : (long) (turnSeconds * 1_000));
+      ProcessorTime rested = ProcessorTime.of(hosts);
+      double idleMsPerSecond = rested.msSince(rest, process -> true) / rested.secondsSince(rest);
       for (Row row : rows.values()) {
-        double ms = cpuMs(row, turn < 0 ? 2 * turnSeconds : turnSeconds);
+        double ms = cpuMs(row, turnSeconds, idleMsPerSecond);
         if (turn >= 0) {
           row.ms.add(ms);
           row.ratios.add(ms / rows.get(HOME).ms.get(turn));
@@ -169,13 +179,18 @@ final class SeriesCosts {
     return table;
   }
 
-  private double cpuMs(Row row, double seconds) throws IOException, InterruptedException {
+  /** Leaves out what an idle host uses, which would make the cheap requests look dearer. */
+  private double cpuMs(Row row, double seconds, double idleMsPerSecond) throws IOException, InterruptedException {
     ProcessorTime before = ProcessorTime.of(hosts);
     int count = 0;
-    for (; System.nanoTime() - before.atNanos() < seconds * TimeUnit.SECONDS.toNanos(1); count++) {
-      send(row.request, row.status);
+    for (; System.nanoTime() - before.atNanos() < seconds * TimeUnit.SECONDS.toNanos(1); count += AT_ONCE) {
+      var pending = Stream.generate(() -> client.sendAsync(row.request, HttpResponse.BodyHandlers.ofByteArray())).limit(AT_ONCE).toList();
+      for (var response : pending) {
+        check(response.join(), row.status);
+      }
     }
-    return ProcessorTime.of(hosts).msSince(before, process -> true) / count;
+    ProcessorTime after = ProcessorTime.of(hosts);
+    return (after.msSince(before, process -> true) - idleMsPerSecond * after.secondsSince(before)) / count;
   }
 
   private HttpRequest.Builder request(String path) {
@@ -200,10 +215,13 @@ final class SeriesCosts {
 
   private HttpResponse<byte[]> send(HttpRequest request, int status)
       throws IOException, InterruptedException {
-    HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+    return check(client.send(request, HttpResponse.BodyHandlers.ofByteArray()), status);
+  }
+
+  private static HttpResponse<byte[]> check(HttpResponse<byte[]> response, int status) throws IOException {
     if (response.statusCode() != status) {
       throw new IOException(
-          "%s has answered %d: %s".formatted(request, response.statusCode(), text(response)));
+          "%s has answered %d: %s".formatted(response.request(), response.statusCode(), text(response)));
     }
     return response;
   }

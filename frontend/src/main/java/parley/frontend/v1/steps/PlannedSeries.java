@@ -169,9 +169,12 @@ public final class PlannedSeries {
 
   /** Returns the numbers of the dates without a post that exist, and start after a cluster time. */
   public IntStream coming(long nowMs) {
+    // Only a date near that time needs the zone's rules.
+    LocalDateTime tomorrow = local(nowMs).plusDays(1);
     return IntStream.range(0, overMs() > nowMs ? size() : 0)
         .filter(number -> value.getPostsOrDefault(number, 0) == 0)
-        .filter(number -> !plan.getDates(number).getCutOff() && millis(start(number)) > nowMs);
+        .filter(number -> !plan.getDates(number).getCutOff())
+.filter(number -> start(number).isAfter(tomorrow) || millis(start(number)) > nowMs);
   }
 
   /** Returns the indexes of as many of the last posts as can be due at once; none after the end. */
