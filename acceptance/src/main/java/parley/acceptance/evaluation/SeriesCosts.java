@@ -83,7 +83,13 @@ final class SeriesCosts {
               .formatted(sheet(first), LocalDate.ofInstant(first, ZoneOffset.UTC).plusDays(363)));
     }
     new ProgressWait(Duration.ofSeconds(60))
-        .await("only the first dates are open", () -> posted().stream().map(it -> it.getAsJsonObject().has("series")).toList().equals(Collections.nCopies(SERIES, true)));
+        .await(
+            "only the first dates are open",
+            () ->
+                posted().stream()
+                    .map(it -> it.getAsJsonObject().has("series"))
+                    .toList()
+                    .equals(Collections.nCopies(SERIES, true)));
     for (JsonElement entry : posted()) {
       answer(entry.getAsJsonObject().get("index").getAsString());
     }
@@ -180,17 +186,25 @@ final class SeriesCosts {
   }
 
   /** Leaves out what an idle host uses, which would make the cheap requests look dearer. */
-  private double cpuMs(Row row, double seconds, double idleMsPerSecond) throws IOException, InterruptedException {
+  private double cpuMs(Row row, double seconds, double idleMsPerSecond)
+      throws IOException, InterruptedException {
     ProcessorTime before = ProcessorTime.of(hosts);
     int count = 0;
-    for (; System.nanoTime() - before.atNanos() < seconds * TimeUnit.SECONDS.toNanos(1); count += AT_ONCE) {
-      var pending = Stream.generate(() -> client.sendAsync(row.request, HttpResponse.BodyHandlers.ofByteArray())).limit(AT_ONCE).toList();
+    for (;
+        System.nanoTime() - before.atNanos() < seconds * TimeUnit.SECONDS.toNanos(1);
+        count += AT_ONCE) {
+      var pending =
+          Stream.generate(
+                  () -> client.sendAsync(row.request, HttpResponse.BodyHandlers.ofByteArray()))
+              .limit(AT_ONCE)
+              .toList();
       for (var response : pending) {
         check(response.join(), row.status);
       }
     }
     ProcessorTime after = ProcessorTime.of(hosts);
-    return (after.msSince(before, process -> true) - idleMsPerSecond * after.secondsSince(before)) / count;
+    return (after.msSince(before, process -> true) - idleMsPerSecond * after.secondsSince(before))
+        / count;
   }
 
   private HttpRequest.Builder request(String path) {
@@ -218,10 +232,12 @@ final class SeriesCosts {
     return check(client.send(request, HttpResponse.BodyHandlers.ofByteArray()), status);
   }
 
-  private static HttpResponse<byte[]> check(HttpResponse<byte[]> response, int status) throws IOException {
+  private static HttpResponse<byte[]> check(HttpResponse<byte[]> response, int status)
+      throws IOException {
     if (response.statusCode() != status) {
       throw new IOException(
-          "%s has answered %d: %s".formatted(response.request(), response.statusCode(), text(response)));
+          "%s has answered %d: %s"
+              .formatted(response.request(), response.statusCode(), text(response)));
     }
     return response;
   }

@@ -254,7 +254,9 @@ final class CalendarFile {
   /** Folds a long line between two characters. */
   private void line(String line) {
     int from = 0;
-    for (int at = 0, bytes = 0; at < line.length(); at++) {
+    // No character has more than three bytes, so most lines need no count.
+    int end = 3 * line.length() > LINE_BYTES_MAX ? line.length() : 0;
+    for (int at = 0, bytes = 0; at < end; at++) {
       char next = line.charAt(at);
       // The first half of a surrogate pair counts for both.
       int size =

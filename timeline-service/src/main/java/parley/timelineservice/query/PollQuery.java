@@ -105,7 +105,13 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
       return results.build();
     }
     if (closing.isPresent()) {
-      results.mergeFrom(own(found));
+      findOwn(post)
+          .ifPresent(
+              it ->
+                  addOwn(
+                      new Sheets.Held(it.index(), (Command.Answer) it.entry().command()),
+                      claims,
+                      results));
     } else {
       sheet.own().ifPresent(held -> addOwn(held, claims, results));
     }

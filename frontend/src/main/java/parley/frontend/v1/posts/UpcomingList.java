@@ -5,10 +5,13 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import com.google.common.primitives.Longs;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -97,11 +100,12 @@ final class UpcomingList {
   private final long nowMs;
   private final Comparator<Position> order;
   private final SheetRequest.Builder which = SheetRequest.newBuilder();
-  private final Supplier<Map<Long, PlannedSeries>> series;
 
   /** The series whose planned dates the request asks for. */
-  private final List<PlannedSeries> plans;
+  private final List<SheetReply.Series> planRecords;
 
+  private final Supplier<Map<Long, PlannedSeries>> series;
+  private final Map<List<String>, String> titles = new HashMap<>();
   private final Set<Long> readPosts = new HashSet<>();
   private final List<Row> posted = new ArrayList<>();
 
@@ -119,17 +123,19 @@ final class UpcomingList {
       which.setGroup(GroupAccess.find(call, request.getUser(), request.getGroup()).ref().id());
     }
     SheetRequest all = which.build();
+    Supplier<SheetReply> records =
+        Suppliers.memoize(() -> PlannedSeries.readEncoded(call, all.toBuilder()));
+    // A date moves from its series to the sheets, so reading the series last could miss it.
+    planRecords =
+        request.getWithSeries() && !request.getPast() ? records.get().getSeriesList() : List.of();
     series =
         Suppliers.memoize(
-            () ->
-                Maps.uniqueIndex(
-                    PlannedSeries.read(call, all.toBuilder()), it -> it.stored().getKey()));
-    // A date moves from its series to the sheets, so reading the series last could miss it.
-    plans =
-        request.getWithSeries() && !request.getPast()
-            ? List.copyOf(series.get().values())
-            : List.of();
+            () -> Maps.uniqueIndex(PlannedSeries.in(records.get()), it -> it.stored().getKey()));
     which.setPart(SheetRequest.Part.UPCOMING).setClosedSinceMs(request.getPast() ? 1 : 0);
+  }
+
+  private Collection<PlannedSeries> plans() {
+    return planRecords.isEmpty() ? List.of() : series.get().values();
   }
 
   ListUpcomingResponse any() {
@@ -139,7 +145,9 @@ final class UpcomingList {
 
   ListUpcomingResponse unpaged() {
     read(find(request.getPast() ? PAST_AT_ONCE : UNPAGED_MAX));
-    return add(withPlanned(UNPAGED_MAX), request.getPast() ? PAST_AT_ONCE : Integer.MAX_VALUE)
+    return add(
+            withPosted(sorted(planned()), UNPAGED_MAX),
+            request.getPast() ? PAST_AT_ONCE : Integer.MAX_VALUE)
         .build();
   }
 
@@ -170,33 +178,35 @@ final class UpcomingList {
     }
   }
 
-  /** Reads no post if the version of all inputs is the known one. */
+  /**
+   * Decodes nothing if the known version is current. A version is a hash of all inputs, followed by
+   * the time at which the first planned date begins, and so leaves the calendar.
+   */
   ListUpcomingResponse calendar(String knownVersion) {
     which.setClosedSinceMs(nowMs - PAST.toMillis()).setWithVersion(true);
     SheetReply sheets = find(SHEETS_MAX);
-    response.setCalendarName(call.services().settings().name());
-    Hasher version =
-        Hashing.murmur3_128()
-            .newHasher()
-            .putUnencodedChars(response.getCalendarName())
-            .putLong(sheets.getVersion());
-    for (PlannedSeries one : plans) {
-      version
-          .putLong(one.stored().getIndex())
-          .putInt(one.stored().getAbsencesVersion())
-          .putLong(one.coming(nowMs).count());
-    }
-    // Without the series, the version would lack the absences.
-    boolean isCovered =
-        sheets.getVersion() != 0 && request.getWithSeries() && !response.getIncomplete();
-    response.setVersion(isCovered ? version.hash().toString() : "");
-    if (isCovered && response.getVersion().equals(knownVersion)) {
-      return response.build();
+    String name = call.services().settings().name();
+    Hasher hash =
+        Hashing.murmur3_128().newHasher().putUnencodedChars(name).putLong(sheets.getVersion());
+    planRecords.forEach(it -> hash.putLong(it.getIndex()).putInt(it.getAbsencesVersion()));
+    String prefix = hash.hash() + "_";
+    Long untilMs =
+        knownVersion.startsWith(prefix)
+            ? Longs.tryParse(knownVersion.substring(prefix.length()))
+            : null;
+    if (untilMs != null && nowMs < untilMs) {
+      return response.setCalendarName(name).setVersion(knownVersion).build();
     }
     call.sync(); // Otherwise a slower replica could give this version older posts.
     read(sheets);
-    add(withPlanned(CALENDAR_DATES_MAX), Integer.MAX_VALUE);
-    return (response.getIncomplete() ? response.clearVersion() : response).build();
+    List<Row> planned = sorted(planned());
+    add(withPosted(planned, CALENDAR_DATES_MAX), Integer.MAX_VALUE);
+    // Without the series, the hash would lack the absences.
+    if (sheets.getVersion() != 0 && request.getWithSeries() && !response.getIncomplete()) {
+      response.setVersion(
+          prefix + (planned.isEmpty() ? Long.MAX_VALUE : planned.get(0).position.ms));
+    }
+    return response.setCalendarName(name).build();
   }
 
   private SheetReply find(int limit) {
@@ -209,8 +219,7 @@ final class UpcomingList {
     return rows.sorted(Comparator.comparing(Row::position, order)).toList();
   }
 
-  private List<Row> withPlanned(int limit) {
-    List<Row> planned = sorted(planned());
+  private List<Row> withPosted(List<Row> planned, int limit) {
     response.setIncomplete(response.getIncomplete() || planned.size() > limit);
     return sorted(Stream.concat(posted.stream(), planned.stream().limit(limit)));
   }
@@ -224,7 +233,7 @@ final class UpcomingList {
   private void read(SheetReply sheets) {
     Set<Long> posts = new LinkedHashSet<>(sheets.getIndexesList());
     posts.addAll(sheets.getClosedList());
-    plans.forEach(one -> posts.addAll(one.newestPosts(nowMs)));
+    plans().forEach(one -> posts.addAll(one.newestPosts(nowMs)));
     posts.removeIf(post -> !readPosts.add(post));
     for (List<Long> some :
         Lists.partition(List.copyOf(posts), request.getAny() ? POSTS_FOR_ANY : POSTS_AT_ONCE)) {
@@ -258,7 +267,7 @@ final class UpcomingList {
 
   /** Only organizers and calendars get the dates of a stopped series. */
   private Stream<Row> planned() {
-    return plans.stream()
+    return plans().stream()
         .filter(one -> !one.isStopped() || one.stored().getOrganizes() || request.getForCalendar())
         .flatMap(one -> one.coming(nowMs).mapToObj(number -> row(one, number)))
         .filter(
@@ -307,11 +316,13 @@ final class UpcomingList {
         Entry.newBuilder()
             .setAuthor(one.stored().getAuthor())
             .setGroup(one.group().name())
-            .setTitle(SheetText.title(date.text(), one.more().warning()))
+            .setTitle(
+                titles.computeIfAbsent(
+                    List.of(date.text(), one.more().warning()),
+                    it -> SheetText.title(it.get(0), it.get(1))))
             .setCreateTime(PostMapping.time(one.value().getCreatedMs()))
             .setUpdateTime(PostMapping.time(one.value().getChangedMs()))
             .setEvent(SheetMapping.encode(one.event(date)))
-            .setEndTime(PostMapping.time(one.deadlineMs(date)))
             .setRevision(one.value().getRevision())
             .setCancelled(date.skipped() || isOnHold)
             .setOnHold(isOnHold)
@@ -321,8 +332,10 @@ final class UpcomingList {
             .setId(one.stored().getKey())
             .setNumber(date.number())
             .setCreateTime(entry.getCreateTime()));
-    if (!one.isStopped()) {
-      entry.setPublishTime(PostMapping.time(one.publishMs(date)));
+    if (!request.getForCalendar()) {
+      entry.setEndTime(PostMapping.time(one.deadlineMs(date)));
+      PostMapping.timeIfAny(one.isStopped() ? 0 : one.publishMs(date))
+          .ifPresent(entry::setPublishTime);
     }
     addSeason(entry, date.start().toLocalDate());
     return entry.build();

@@ -89,14 +89,17 @@ public final class PlannedSeries {
 
   /** Reads all series of the caller's groups that a request selects. */
   public static List<PlannedSeries> read(Call call, SheetRequest.Builder which) {
-    List<PlannedSeries> all = new ArrayList<>();
+    return in(readEncoded(call, which));
+  }
+
+  /** Does the same, but leaves the decoding to {@link #in}. */
+  public static SheetReply readEncoded(Call call, SheetRequest.Builder which) {
+    SheetReply.Builder all = SheetReply.newBuilder();
     which.setPart(SheetRequest.Part.SERIES).setLimit(READ_MAX);
     do {
-      SheetReply page = call.ask(Lookup.sheets(which));
-      all.addAll(in(page));
-      which.setFrom(page.getNext());
-    } while (which.getFrom() != 0);
-    return all;
+      all.clearNext().mergeFrom(call.ask(Lookup.sheets(which)));
+    } while (which.setFrom(all.getNext()).getFrom() != 0);
+    return all.build();
   }
 
   /** Reads one series of the caller's groups. */
@@ -174,7 +177,7 @@ public final class PlannedSeries {
     return IntStream.range(0, overMs() > nowMs ? size() : 0)
         .filter(number -> value.getPostsOrDefault(number, 0) == 0)
         .filter(number -> !plan.getDates(number).getCutOff())
-.filter(number -> start(number).isAfter(tomorrow) || millis(start(number)) > nowMs);
+        .filter(number -> start(number).isAfter(tomorrow) || millis(start(number)) > nowMs);
   }
 
   /** Returns the indexes of as many of the last posts as can be due at once; none after the end. */
