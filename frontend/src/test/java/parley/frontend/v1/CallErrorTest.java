@@ -433,6 +433,9 @@ class CallErrorTest {
       RemoveSheetAnswer  | index                | user: 'ann' answer: 1
       RemoveSheetAnswer  | answer               | user: 'ann' index: 1
       ListUpcoming       | user                 | any: true
+      ListUpcoming       | page_size            | user: 'ann' page_size: -1
+      ListUpcoming       | page_token           | user: 'ann' page_token: 'x'
+      AnswerSheet        | member               | user: 'ann' index: 1 member: 'x{65}'
       ListUpcoming       | group                | user: 'ann' group: 'x{65}'
       AnswerSheet        | people               | user: 'ann' index: 1 (people {} ){11}
       AnswerSheet        | people.choices       | user: 'ann' index: 1 people { (choices: 0 ){31} }
@@ -797,7 +800,7 @@ class CallErrorTest {
    */
   private static final String NEVER_INVALID =
       "StreamPosts .*sheet\\..*|.*[ .]event(\\.time_zone)?|Update(Sheet|Series) replaces|.*"
-          + " poll\\.sheet\\.end_time|.* known_kinds|CreateSeries post\\..*|SetAbsence"
+          + " poll\\.sheet\\.end_time|.* known_(kinds|version)|CreateSeries post\\..*|SetAbsence"
           + " person\\.choices";
 
   /** The methods that would refuse a stranger before they look at the request. */

@@ -400,6 +400,7 @@ class GateTest {
       200 200 200 200 200 GET /scheduled
       200 200 200 200 200 GET /drafts
       200 200 200 200 200 GET /upcoming
+      200 200 200 200 200 GET /series/{id}
       401 401 403 200 200 GET /v1/users/{user}/upcoming
       401 401 403 200 200 GET /v1/users/{user}/upcoming ?forCalendar=true
       200 200 200 200 200 GET /follow-requests

@@ -1,14 +1,12 @@
 package parley.frontend.v1.notifications;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.notifications.NotificationKind;
@@ -60,10 +58,7 @@ final class NotificationFilter {
     if (kinds.contains(Kind.KIND_UNSPECIFIED) || kinds.contains(Kind.UNRECOGNIZED)) {
       throw new InvalidInput(
           "kinds",
-          Arrays.stream(NotificationKind.values())
-              .map(NotificationKind::name)
-              .sorted()
-              .collect(Collectors.joining(", ", "the kinds can be ", "")));
+          "a kind is unspecified or unknown: use values of Notification.Kind, such as MENTION");
     }
     if (!NotificationKind.GROUPABLE.containsAll(request.getGroupedKindsList())) {
       throw new InvalidInput(

@@ -162,7 +162,7 @@ function seriesWords({ group, dates: { added, moved, removed, firstTime } = {} }
 }
 
 /** An option without a limit has no place that could become free. @param {Notice} notification */
-function vacancyWords({ post, freedOptions, time }) {
+function vacancyWords({ post, freedOptions, time = '' }) {
   const { poll } = postOf(post);
   /** @type {{places?: number}[]} */
   const options = poll?.options ?? [];
