@@ -1,5 +1,6 @@
 package parley.frontend.i18n;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.Streams;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
@@ -30,7 +31,8 @@ public final class SheetText {
   private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
 
   private static final Pattern WEB_ADDRESS = Pattern.compile("(?i)https?://\\S+");
-  private static final Pattern LINE_BREAK = Pattern.compile("\\R");
+  private static final CharMatcher LINE_BREAK =
+      CharMatcher.anyOf("\n\u000b\f\r\u0085\u2028\u2029").precomputed();
   private static final int TITLE_CHARS_MAX = 200;
 
   /** A push message has little room. */
@@ -58,7 +60,9 @@ public final class SheetText {
 
   /** Names a sheet in one line. A content warning stands in for the text that it hides. */
   public static String title(String written, String warning) {
-    String line = LINE_BREAK.split((warning.isBlank() ? written : warning).strip(), 2)[0].strip();
+    String all = (warning.isBlank() ? written : warning).strip();
+    int end = LINE_BREAK.indexIn(all);
+    String line = end < 0 ? all : all.substring(0, end).strip();
     return line.codePointCount(0, line.length()) <= TITLE_CHARS_MAX
         ? line
         : line.substring(0, line.offsetByCodePoints(0, TITLE_CHARS_MAX - 1)) + "…";

@@ -13,15 +13,17 @@ import parley.frontend.call.AccessToken;
 import parley.frontend.error.ApiError;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetNotice;
-import parley.frontend.v1.posts.UpcomingMethod;
+import parley.frontend.i18n.SheetText;
 import parley.log.EntryCodec;
 import parley.log.TokenRights;
 import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListUpcomingRequest;
 import parley.proto.v1.ListUpcomingResponse;
+import parley.proto.v1.ListUpcomingResponse.Entry;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
+import parley.proto.v1.Sheet;
 
 /**
  * Serves one event, or a member's whole calendar, as a {@link CalendarFile}. A calendar's address
@@ -61,8 +63,21 @@ record CalendarRoutes(LongSupplier clusterMs) {
               post.getIndex())
           .toGrpc();
     }
+    Sheet sheet = post.getPoll().getSheet();
+    Entry.Builder entry =
+        Entry.newBuilder()
+            .setIndex(post.getIndex())
+            .setGroup(post.getGroup())
+            .setTitle(SheetText.title(post))
+            .setCreateTime(post.getCreateTime())
+            .setUpdateTime(post.hasEditTime() ? post.getEditTime() : post.getCreateTime())
+            .setEvent(sheet.getEvent())
+            .setCancelled(sheet.getCancelled())
+            .setRevision(sheet.getRevision());
     return new CalendarFile(request.origin(), request.language())
-        .add(UpcomingMethod.describe(post).build(), SheetNotice.written(post).strip())
+        .add(
+            (sheet.hasSeries() ? entry.setSeries(sheet.getSeries()) : entry).build(),
+            SheetNotice.written(post).strip())
         .toResponse()
         .with("content-disposition", DocumentAnswer.disposition("event.ics"));
   }

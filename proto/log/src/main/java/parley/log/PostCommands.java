@@ -139,6 +139,12 @@ public interface PostCommands {
       String answered = More.decode(more).replyToAuthor();
       return answered.isEmpty() ? List.of(author) : List.of(author, answered);
     }
+
+    /** Spares each check of visibility the decoding that {@link #users} needs. */
+    @Override
+    public String user() {
+      return author;
+    }
   }
 
   /**

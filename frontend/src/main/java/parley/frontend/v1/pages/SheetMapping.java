@@ -167,7 +167,7 @@ public final class SheetMapping {
     }
   }
 
-  private static SeriesDate encode(Sheet.SeriesDate date) {
+  public static SeriesDate encode(Sheet.SeriesDate date) {
     return SeriesDate.newBuilder()
         .setId(date.getId())
         .setNumber(date.getNumber())

@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Longs;
+import com.google.protobuf.Timestamp;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -30,8 +31,11 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.Occurrence;
 import parley.frontend.v1.steps.PlannedSeries;
+import parley.log.Command;
+import parley.log.More;
 import parley.log.Poll;
 import parley.log.SeriesRecords;
+import parley.log.TokenScope;
 import parley.proto.store.PollResults;
 import parley.proto.store.Sheet;
 import parley.proto.store.SheetClaim;
@@ -40,7 +44,6 @@ import parley.proto.store.SheetRequest;
 import parley.proto.v1.ListUpcomingRequest;
 import parley.proto.v1.ListUpcomingResponse;
 import parley.proto.v1.ListUpcomingResponse.Entry;
-import parley.proto.v1.Post;
 import parley.proto.v1.SeriesDate;
 import parley.proto.v1.Sheet.Person;
 
@@ -58,6 +61,9 @@ final class UpcomingList {
 
   /** How long a calendar keeps an event after its sheet was closed. */
   private static final Duration PAST = Duration.ofDays(60);
+
+  /** A member with many series fills a page with the dates of this time. */
+  private static final Duration SOON = Duration.ofDays(14);
 
   /** This many posts of any length fit into one answer of a replica. */
   private static final int POSTS_AT_ONCE = 50;
@@ -140,13 +146,15 @@ final class UpcomingList {
 
   ListUpcomingResponse any() {
     read(find(request.getPast() ? PAST_AT_ONCE : UNPAGED_MAX));
-    return add(sorted(Stream.concat(posted.stream(), planned())), 1).clearIncomplete().build();
+    return add(sorted(Stream.concat(posted.stream(), planned(Long.MAX_VALUE))), 1)
+        .clearIncomplete()
+        .build();
   }
 
   ListUpcomingResponse unpaged() {
     read(find(request.getPast() ? PAST_AT_ONCE : UNPAGED_MAX));
     return add(
-            withPosted(sorted(planned()), UNPAGED_MAX),
+            withPosted(sorted(planned(Long.MAX_VALUE)), UNPAGED_MAX),
             request.getPast() ? PAST_AT_ONCE : Integer.MAX_VALUE)
         .build();
   }
@@ -159,10 +167,11 @@ final class UpcomingList {
     for (int limit = request.getPast() ? PAST_AT_ONCE : SHEETS_MAX; ; limit *= 2) {
       SheetReply sheets = find(Math.min(limit, SHEETS_MAX));
       read(sheets);
-      List<Row> rows =
-          sorted(
-              Stream.concat(posted.stream(), planned())
-                  .filter(row -> after.isEmpty() || order.compare(row.position, after.get()) > 0));
+      long soonMs = Math.max(nowMs, after.map(Position::ms).orElse(0L)) + SOON.toMillis();
+      List<Row> rows = rowsAfter(after, soonMs);
+      if (rows.size() <= size || rows.get(size).position.ms > soonMs) {
+        rows = rowsAfter(after, Long.MAX_VALUE);
+      }
       boolean isCertain =
           !response.getIncomplete()
               || sheets.getIndexesCount() < limit
@@ -176,6 +185,12 @@ final class UpcomingList {
             .build();
       }
     }
+  }
+
+  private List<Row> rowsAfter(Optional<Position> after, long untilMs) {
+    return sorted(
+        Stream.concat(posted.stream(), planned(untilMs))
+            .filter(row -> after.isEmpty() || order.compare(row.position, after.get()) > 0));
   }
 
   /**
@@ -199,7 +214,7 @@ final class UpcomingList {
     }
     call.sync(); // Otherwise a slower replica could give this version older posts.
     read(sheets);
-    List<Row> planned = sorted(planned());
+    List<Row> planned = sorted(planned(Long.MAX_VALUE));
     add(withPosted(planned, CALENDAR_DATES_MAX), Integer.MAX_VALUE);
     // Without the series, the hash would lack the absences.
     if (sheets.getVersion() != 0 && request.getWithSeries() && !response.getIncomplete()) {
@@ -259,17 +274,19 @@ final class UpcomingList {
     postedDates.add(new Position(0, id, number));
     boolean isFinal = SheetMapping.isFinal(results, poll.endsMs(), sheet.getEvent(), nowMs);
     boolean isOpen = !isFinal && !poll.endedEarly() && nowMs < poll.endsMs();
-    if ((request.getForCalendar() || isFinal == request.getPast()) && (startMs != 0 || isOpen)) {
+    if (request.getForCalendar()
+        ? startMs != 0
+        : isFinal == request.getPast() && (startMs != 0 || isOpen)) {
       Position position = new Position(startMs == 0 ? poll.endsMs() : startMs, id, number);
-      posted.add(new Row(position, () -> entry(post, sheet, results)));
+      posted.add(new Row(position, () -> entry(post, poll, results)));
     }
   }
 
   /** Only organizers and calendars get the dates of a stopped series. */
-  private Stream<Row> planned() {
+  private Stream<Row> planned(long untilMs) {
     return plans().stream()
         .filter(one -> !one.isStopped() || one.stored().getOrganizes() || request.getForCalendar())
-        .flatMap(one -> one.coming(nowMs).mapToObj(number -> row(one, number)))
+        .flatMap(one -> one.coming(nowMs, untilMs).mapToObj(number -> row(one, number)))
         .filter(
             row ->
                 !postedDates.contains(new Position(0, row.position.series, row.position.number)));
@@ -281,71 +298,97 @@ final class UpcomingList {
         () -> entry(one, one.planned(number)));
   }
 
-  private Entry entry(LoggedPost found, Sheet sheet, PollResults results) {
-    Post post = PostMapping.encode(found);
-    var poll = PollMapping.withResults(post.getPoll(), results, true, nowMs);
+  /** Calendars' providers read an entry, so they get only the fields that a calendar needs. */
+  private Entry entry(LoggedPost found, Poll poll, PollResults results) {
+    Sheet sheet = poll.sheet().orElseThrow();
+    Command.Post post = found.post();
+    More more = More.decode(post.more());
+    List<SheetClaim> claims = results.getOwnClaimsList();
     Entry.Builder entry =
-        UpcomingMethod.describe(post)
-            .setEnded(poll.getEnded())
-            .setOrganizes(poll.getSheet().getOrganizes())
-            .setWaits(results.getOwnClaimsList().stream().anyMatch(SheetClaim::getWaits))
-            .setOwnAnswerOutdated(poll.getSheet().getOwnAnswerOutdated())
+        Entry.newBuilder()
+            .setIndex(found.index())
+            .setGroup(found.group().name())
+            .setTitle(SheetText.title(post.text(), more.warning()))
+            .setCreateTime(PostMapping.time(post.timeMs()))
+            .setUpdateTime(PostMapping.time(post.editedMs() == 0 ? post.timeMs() : post.editedMs()))
+            .setEvent(SheetMapping.encode(sheet.getEvent()))
+            .setCancelled(sheet.getCancelled())
+            .setRevision(sheet.getRevision())
+            .setWaits(claims.stream().anyMatch(SheetClaim::getWaits))
             .setOwnAnswerVersion(results.getOwnAnswerVersion())
-            .addAllOwnChoices(texts(post, results.getOwnClaimsList()));
-    for (Person person : poll.getSheet().getOwnPeopleList()) {
-      List<SheetClaim> claims =
-          results.getOwnClaimsList().stream()
-              .filter(it -> it.getPerson() == person.getId())
-              .toList();
+            .addAllOwnChoices(texts(poll, claims));
+    for (Person person : SheetMapping.people(claims)) {
       entry
           .addOwnPeopleBuilder()
           .setId(person.getId())
           .setName(person.getName())
-          .addAllChoices(texts(post, claims))
+          .addAllChoices(
+              texts(poll, claims.stream().filter(it -> it.getPerson() == person.getId()).toList()))
           .setWaits(person.getWaitingCount() > 0);
     }
     if (sheet.hasSeries()) {
+      entry.setSeries(SheetMapping.encode(sheet.getSeries()));
       addSeason(entry, LocalDate.ofEpochDay(SeriesRecords.dayOf(sheet.getEvent())));
     }
-    return (request.getWithPolls() ? entry.setPoll(poll) : entry).build();
+    if (request.getForCalendar()) {
+      return forCalendar(entry);
+    }
+    var counted =
+        PollMapping.withResults(PollMapping.encode(poll, more.language()), results, true, nowMs);
+    entry
+        .setAuthor(post.author())
+        .setEndTime(counted.getEndTime())
+        .setEnded(counted.getEnded())
+        .setOrganizes(counted.getSheet().getOrganizes())
+        .setOwnAnswerOutdated(counted.getSheet().getOwnAnswerOutdated());
+    return (request.getWithPolls() ? entry.setPoll(counted) : entry).build();
   }
 
   private Entry entry(PlannedSeries one, Occurrence date) {
-    boolean isOnHold = one.isStopped() && request.getForCalendar() && !date.skipped();
+    Timestamp created = PostMapping.time(one.value().getCreatedMs());
     Entry.Builder entry =
         Entry.newBuilder()
-            .setAuthor(one.stored().getAuthor())
-            .setGroup(one.group().name())
-            .setTitle(
-                titles.computeIfAbsent(
-                    List.of(date.text(), one.more().warning()),
-                    it -> SheetText.title(it.get(0), it.get(1))))
-            .setCreateTime(PostMapping.time(one.value().getCreatedMs()))
+            .setGroup(one.value().getGroup().getName())
+            .setTitle(SheetText.title(date.text(), one.more().warning()))
+            .setCreateTime(created)
             .setUpdateTime(PostMapping.time(one.value().getChangedMs()))
             .setEvent(SheetMapping.encode(one.event(date)))
             .setRevision(one.value().getRevision())
-            .setCancelled(date.skipped() || isOnHold)
-            .setOnHold(isOnHold)
-            .setOrganizes(one.stored().getOrganizes());
-    entry.setSeries(
-        SeriesDate.newBuilder()
-            .setId(one.stored().getKey())
-            .setNumber(date.number())
-            .setCreateTime(entry.getCreateTime()));
-    if (!request.getForCalendar()) {
-      entry.setEndTime(PostMapping.time(one.deadlineMs(date)));
-      PostMapping.timeIfAny(one.isStopped() ? 0 : one.publishMs(date))
-          .ifPresent(entry::setPublishTime);
-    }
+            .setCancelled(date.skipped())
+            .setSeries(
+                SeriesDate.newBuilder()
+                    .setId(one.stored().getKey())
+                    .setNumber(date.number())
+                    .setCreateTime(created)
+                    .build());
     addSeason(entry, date.start().toLocalDate());
+    if (request.getForCalendar()) {
+      boolean isOnHold = one.isStopped() && !date.skipped();
+      return forCalendar(entry.setOnHold(isOnHold).setCancelled(date.skipped() || isOnHold));
+    } else if (!one.isStopped()) {
+      entry.setPublishTime(PostMapping.time(one.publishMs(date)));
+    }
+    return entry
+        .setAuthor(one.stored().getAuthor())
+        .setEndTime(PostMapping.time(one.deadlineMs(date)))
+        .setOrganizes(one.stored().getOrganizes())
+        .build();
+  }
+
+  private Entry forCalendar(Entry.Builder entry) {
+    if (entry.getOwnPeopleCount() + entry.getOwnAwayCount() > 0
+        && !call.caller().rights().allows(TokenScope.CALENDAR_NAMES)) {
+      entry.getOwnPeopleBuilderList().forEach(it -> it.clearId().clearName());
+      entry.getOwnAwayBuilderList().forEach(it -> it.clearId().clearName());
+    }
     return entry.build();
   }
 
   /** The answer may be newer than the post, and have an option that was just added. */
-  private static List<String> texts(Post post, List<SheetClaim> claims) {
+  private static List<String> texts(Poll poll, List<SheetClaim> claims) {
     return SheetMapping.options(claims).stream()
-        .filter(choice -> choice < post.getPoll().getOptionsCount())
-        .map(choice -> post.getPoll().getOptions(choice).getText())
+        .filter(choice -> choice < poll.options().size())
+        .map(poll.options()::get)
         .toList();
   }
 
@@ -356,10 +399,10 @@ final class UpcomingList {
         one == null
             ? ABSENCES_GONE
             : Math.min(one.stored().getAbsencesVersion(), ABSENCES_GONE - 1);
-    entry
-        .setDay(day.toString())
-        .setSeriesExists(one != null)
-        .setOwnAnswerVersion(entry.getOwnAnswerVersion() + version);
+    if (!request.getForCalendar()) {
+      entry.setDay(day.toString()).setSeriesExists(one != null);
+    }
+    entry.setOwnAnswerVersion(entry.getOwnAnswerVersion() + version);
     if (one != null && one.stored().getAbsencesCount() > 0) {
       SeriesRecords.on((int) day.toEpochDay(), one.stored().getAbsencesList()).stream()
           .filter(
