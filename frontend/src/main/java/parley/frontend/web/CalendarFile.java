@@ -11,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import parley.frontend.cache.Memo;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.SheetText;
 import parley.frontend.i18n.Text;
@@ -60,6 +61,22 @@ final class CalendarFile {
 
   private static boolean isPlanned(Entry entry) {
     return entry.hasSeries() && entry.getIndex() == 0;
+  }
+
+  /** All that the lines of an event in a member's calendar depend on. */
+  record EventKey(Entry entry, String origin, Language language) {}
+
+  /** Adds an event that links to its post, because some apps do not show an event's URL. */
+  void addLinked(Entry entry, Memo<EventKey, String> known) {
+    hasEvents = true;
+    int start = file.length();
+    String lines =
+        known.get(
+            new EventKey(entry, origin, language),
+            any -> add(entry, link(entry)).file.substring(start));
+    if (file.length() == start) {
+      file.append(lines);
+    }
   }
 
   /** Adds an event that has a start time. */

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import parley.frontend.cache.Memo;
 import parley.frontend.call.AccessToken;
 import parley.frontend.error.ApiError;
 import parley.frontend.i18n.Language;
@@ -29,7 +30,7 @@ import parley.proto.v1.Sheet;
  * Serves one event, or a member's whole calendar, as a {@link CalendarFile}. A calendar's address
  * is secret. It is below {@code /hooks/}, which operators keep out of their proxies' logs.
  */
-record CalendarRoutes(LongSupplier clusterMs) {
+record CalendarRoutes(LongSupplier clusterMs, Memo<CalendarFile.EventKey, String> events) {
   private static final ApiError MALFORMED =
       new ApiError(
           ErrorReason.SIGN_IN_REQUIRED,
@@ -41,6 +42,10 @@ record CalendarRoutes(LongSupplier clusterMs) {
 
   private static final Set<TokenRights> ADDRESSES =
       Set.of(TokenRights.CALENDAR, TokenRights.CALENDAR_WITH_NAMES);
+
+  CalendarRoutes(LongSupplier clusterMs) {
+    this(clusterMs, new Memo<>((key, lines) -> 6 * lines.length()));
+  }
 
   void addTo(Router router) {
     router.add("GET /hooks/{token}/calendar.ics", this::calendar);
@@ -129,8 +134,7 @@ record CalendarRoutes(LongSupplier clusterMs) {
 
   private Response write(CalendarFile file, ListUpcomingResponse calendar) {
     file.subscribedAs(calendar.getCalendarName());
-    // Some apps do not show an event's URL.
-    calendar.getEntriesList().forEach(entry -> file.add(entry, file.link(entry)));
+    calendar.getEntriesList().forEach(entry -> file.addLinked(entry, events));
     return (calendar.getIncomplete() ? file.addLimitNotice(clusterMs.getAsLong()) : file)
         .toResponse();
   }

@@ -6,7 +6,6 @@ import com.google.common.collect.Maps;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Longs;
-import com.google.protobuf.Timestamp;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -27,9 +26,9 @@ import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.SheetMapping;
+import parley.frontend.v1.posts.PlannedEntries.Form;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.GroupAccess;
-import parley.frontend.v1.steps.Occurrence;
 import parley.frontend.v1.steps.PlannedSeries;
 import parley.log.Command;
 import parley.log.More;
@@ -44,7 +43,6 @@ import parley.proto.store.SheetRequest;
 import parley.proto.v1.ListUpcomingRequest;
 import parley.proto.v1.ListUpcomingResponse;
 import parley.proto.v1.ListUpcomingResponse.Entry;
-import parley.proto.v1.SeriesDate;
 import parley.proto.v1.Sheet.Person;
 
 /**
@@ -69,9 +67,6 @@ final class UpcomingList {
   private static final int POSTS_AT_ONCE = 50;
 
   private static final int POSTS_FOR_ANY = 5;
-
-  /** Absences are deleted with their series, so their version then jumps to this maximum. */
-  private static final int ABSENCES_GONE = 500;
 
   /**
    * The place of an entry in the list, and so a cursor. A date keeps it when it is posted.
@@ -99,10 +94,12 @@ final class UpcomingList {
   }
 
   /** An entry that is not built yet. */
-  private record Row(Position position, Supplier<Entry> entry) {}
+  record Row(Position position, Supplier<Entry> entry) {}
 
   private final Call call;
   private final ListUpcomingRequest request;
+  private final PlannedEntries plannedEntries;
+  private final Form form;
   private final long nowMs;
   private final Comparator<Position> order;
   private final SheetRequest.Builder which = SheetRequest.newBuilder();
@@ -120,7 +117,11 @@ final class UpcomingList {
 
   private final ListUpcomingResponse.Builder response = ListUpcomingResponse.newBuilder();
 
-  UpcomingList(Call call, ListUpcomingRequest request) {
+  UpcomingList(Call call, ListUpcomingRequest request, PlannedEntries plannedEntries) {
+    this.plannedEntries = plannedEntries;
+    form =
+        new Form(
+            request.getForCalendar(), call.caller().rights().allows(TokenScope.CALENDAR_NAMES));
     this.call = call;
     this.request = request;
     nowMs = call.services().time().nowMs();
@@ -286,16 +287,12 @@ final class UpcomingList {
   private Stream<Row> planned(long untilMs) {
     return plans().stream()
         .filter(one -> !one.isStopped() || one.stored().getOrganizes() || request.getForCalendar())
-        .flatMap(one -> one.coming(nowMs, untilMs).mapToObj(number -> row(one, number)))
+        .filter(one -> one.overMs() > nowMs)
+        .flatMap(one -> plannedEntries.of(one, form).stream())
+        .filter(row -> nowMs < row.position.ms && row.position.ms <= untilMs)
         .filter(
             row ->
                 !postedDates.contains(new Position(0, row.position.series, row.position.number)));
-  }
-
-  private Row row(PlannedSeries one, int number) {
-    return new Row(
-        new Position(one.millis(one.start(number)), one.stored().getKey(), number),
-        () -> entry(one, one.planned(number)));
   }
 
   /** Calendars' providers read an entry, so they get only the fields that a calendar needs. */
@@ -328,10 +325,13 @@ final class UpcomingList {
     }
     if (sheet.hasSeries()) {
       entry.setSeries(SheetMapping.encode(sheet.getSeries()));
-      addSeason(entry, LocalDate.ofEpochDay(SeriesRecords.dayOf(sheet.getEvent())));
+      form.addSeason(
+          entry,
+          series.get().get(sheet.getSeries().getId()),
+          LocalDate.ofEpochDay(SeriesRecords.dayOf(sheet.getEvent())));
     }
     if (request.getForCalendar()) {
-      return forCalendar(entry);
+      return form.build(entry);
     }
     var counted =
         PollMapping.withResults(PollMapping.encode(poll, more.language()), results, true, nowMs);
@@ -344,71 +344,11 @@ final class UpcomingList {
     return (request.getWithPolls() ? entry.setPoll(counted) : entry).build();
   }
 
-  private Entry entry(PlannedSeries one, Occurrence date) {
-    Timestamp created = PostMapping.time(one.value().getCreatedMs());
-    Entry.Builder entry =
-        Entry.newBuilder()
-            .setGroup(one.value().getGroup().getName())
-            .setTitle(SheetText.title(date.text(), one.more().warning()))
-            .setCreateTime(created)
-            .setUpdateTime(PostMapping.time(one.value().getChangedMs()))
-            .setEvent(SheetMapping.encode(one.event(date)))
-            .setRevision(one.value().getRevision())
-            .setCancelled(date.skipped())
-            .setSeries(
-                SeriesDate.newBuilder()
-                    .setId(one.stored().getKey())
-                    .setNumber(date.number())
-                    .setCreateTime(created)
-                    .build());
-    addSeason(entry, date.start().toLocalDate());
-    if (request.getForCalendar()) {
-      boolean isOnHold = one.isStopped() && !date.skipped();
-      return forCalendar(entry.setOnHold(isOnHold).setCancelled(date.skipped() || isOnHold));
-    } else if (!one.isStopped()) {
-      entry.setPublishTime(PostMapping.time(one.publishMs(date)));
-    }
-    return entry
-        .setAuthor(one.stored().getAuthor())
-        .setEndTime(PostMapping.time(one.deadlineMs(date)))
-        .setOrganizes(one.stored().getOrganizes())
-        .build();
-  }
-
-  private Entry forCalendar(Entry.Builder entry) {
-    if (entry.getOwnPeopleCount() + entry.getOwnAwayCount() > 0
-        && !call.caller().rights().allows(TokenScope.CALENDAR_NAMES)) {
-      entry.getOwnPeopleBuilderList().forEach(it -> it.clearId().clearName());
-      entry.getOwnAwayBuilderList().forEach(it -> it.clearId().clearName());
-    }
-    return entry.build();
-  }
-
   /** The answer may be newer than the post, and have an option that was just added. */
   private static List<String> texts(Poll poll, List<SheetClaim> claims) {
     return SheetMapping.options(claims).stream()
         .filter(choice -> choice < poll.options().size())
         .map(poll.options()::get)
         .toList();
-  }
-
-  /** Adds the absences and their version from the same read, so that the two agree. */
-  private void addSeason(Entry.Builder entry, LocalDate day) {
-    PlannedSeries one = series.get().get(entry.getSeries().getId());
-    int version =
-        one == null
-            ? ABSENCES_GONE
-            : Math.min(one.stored().getAbsencesVersion(), ABSENCES_GONE - 1);
-    if (!request.getForCalendar()) {
-      entry.setDay(day.toString()).setSeriesExists(one != null);
-    }
-    entry.setOwnAnswerVersion(entry.getOwnAnswerVersion() + version);
-    if (one != null && one.stored().getAbsencesCount() > 0) {
-      SeriesRecords.on((int) day.toEpochDay(), one.stored().getAbsencesList()).stream()
-          .filter(
-              it ->
-                  entry.getOwnPeopleList().stream().noneMatch(own -> own.getId() == it.getPerson()))
-          .forEach(it -> entry.addOwnAway(SheetMapping.person(it)));
-    }
   }
 }

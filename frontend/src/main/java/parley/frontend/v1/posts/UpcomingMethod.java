@@ -14,7 +14,7 @@ import parley.proto.v1.ListUpcomingResponse;
 import parley.proto.v1.ParleyGrpc;
 
 /** Answers ListUpcoming. */
-public record UpcomingMethod() {
+public final class UpcomingMethod {
   public static final List<Rpc<UpcomingMethod>> CALLS =
       List.of(
           Rpc.of(
@@ -23,6 +23,8 @@ public record UpcomingMethod() {
                   UpcomingMethod::list)
               .seesGroups()
               .needs(ListUpcomingRequest.class, UpcomingMethod::scopes));
+
+  private final PlannedEntries planned = new PlannedEntries();
 
   private static List<TokenScope> scopes(ListUpcomingRequest request) {
     return List.of(request.getForCalendar() ? TokenScope.CALENDAR : TokenScope.READ_STATUSES);
@@ -41,19 +43,19 @@ public record UpcomingMethod() {
     if (request.getForCalendar()) {
       return calendar(call, request);
     }
-    UpcomingList list = new UpcomingList(call, request);
+    UpcomingList list = new UpcomingList(call, request, planned);
     if (request.getAny()) {
       return list.any();
     }
     return request.getPageSize() == 0 && after.isEmpty() ? list.unpaged() : list.page(after, size);
   }
 
-  private static ListUpcomingResponse calendar(Call call, ListUpcomingRequest request) {
+  private ListUpcomingResponse calendar(Call call, ListUpcomingRequest request) {
     call.requireCalendars();
     var question =
         ListUpcomingRequest.newBuilder()
             .setForCalendar(true)
             .setWithSeries(request.getWithSeries());
-    return new UpcomingList(call, question.build()).calendar(request.getKnownVersion());
+    return new UpcomingList(call, question.build(), planned).calendar(request.getKnownVersion());
   }
 }

@@ -44,9 +44,6 @@ public final class PlannedSeries {
   /** The most days from the first date to the last day. */
   public static final int DAYS_MAX = 366;
 
-  /** No change of a zone's clocks is larger. */
-  private static final long ZONE_SHIFT_MS_MAX = TimeUnit.HOURS.toMillis(25);
-
   private final SheetReply.Series stored;
   private final StoredSeries value;
   private final More more;
@@ -171,26 +168,6 @@ public final class PlannedSeries {
     return IntStream.range(0, size())
         .filter(number -> value.getPostsOrDefault(number, 0) == 0)
         .mapToObj(this::planned);
-  }
-
-  /**
-   * Returns the numbers of the dates that have no post, and start after a cluster time. It may
-   * leave out those that start after a second time.
-   */
-  public IntStream coming(long nowMs, long untilMs) {
-    return IntStream.range(0, overMs() > nowMs ? size() : 0)
-        .filter(
-            number -> {
-              // Only a date near the present needs the zone's rules.
-              long roughMs =
-                  rules().getEvent().getStartMs()
-                      + TimeUnit.DAYS.toMillis(7L * number * value.getEveryWeeks())
-                      + TimeUnit.MINUTES.toMillis(plan.getDates(number).getShiftMinutes());
-              return roughMs - ZONE_SHIFT_MS_MAX <= untilMs
-                  && !plan.getDates(number).getCutOff()
-                  && value.getPostsOrDefault(number, 0) == 0
-                  && (roughMs - ZONE_SHIFT_MS_MAX > nowMs || millis(start(number)) > nowMs);
-            });
   }
 
   /** Returns the indexes of as many of the last posts as can be due at once; none after the end. */
