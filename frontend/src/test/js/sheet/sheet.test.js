@@ -455,7 +455,7 @@ test('an organizer adds a child to a member’s answer, and the names show who i
     await take('users:batchGet')?.answer({ users: [{ name: 'ben' }] });
     return document.querySelector('dialog');
   }
-  const unanswered = await list('unanswered', { user: 'ben', away: true });
+  const unanswered = await list('unanswered', { user: 'ben', away: [{}] });
   assert.match(unanswered.textContent, /ben.*Away/);
   assert.ok(unanswered.querySelector('[data-action=answer-for]'));
   unanswered.close();

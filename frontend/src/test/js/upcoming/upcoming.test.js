@@ -255,6 +255,18 @@ test('an absence goes to each running series, and a child only where several peo
   assert.deepEqual(sent, ['2 undefined', '3 undefined', '3 Mia']);
 });
 
+test('an absence names the dates for which she has already promised to come', async () => {
+  const { browser, document, tap, confirm } = await show([{ ...ENTRY, poll: holding(0) }, PLANNED]);
+  await tap('[data-action=absences]');
+  await browser.take().answer({ series: [{ id: '3', lastDay: '2026-06-01' }] });
+  await browser.advance(0);
+  document.querySelector('[checked]').checked = true;
+  document.querySelector('[name=firstDay]').value = '2026-01-08';
+  await confirm();
+  await browser.take().answer({ timeZone: 'UTC', dates: [{ index: '7', event: { startTime: END } }] });
+  assert.match(document.getElementById('said').textContent, /already answered for .*Jan 8/);
+});
+
 test('more rows load on demand, and a reload keeps them, up to a limit', async () => {
   const dates = (from, count) =>
     Array.from({ length: count }, (_, i) => ({ ...PLANNED, organizes: false, series: { id: '3', number: from + i } }));

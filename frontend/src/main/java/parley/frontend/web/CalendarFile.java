@@ -8,8 +8,8 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.regex.Pattern;
 import parley.frontend.cache.Memo;
 import parley.frontend.i18n.Language;
@@ -145,9 +145,13 @@ final class CalendarFile {
     time("LAST-MODIFIED", changed);
   }
 
-  /** Options are free text, so only a "No" has a known meaning. */
+  /**
+   * Options are free text, so only a "No" has a known meaning. A child may have a sibling who
+   * comes.
+   */
   private static boolean isDeclined(Entry entry) {
-    return entry.getOwnChoicesCount() + entry.getOwnAwayCount() > 0
+    return (entry.getOwnChoicesCount() > 0
+            || entry.getOwnAwayList().stream().anyMatch(it -> it.getId() == 0))
         && entry.getOwnChoicesList().stream().allMatch(SheetText::declines);
   }
 
@@ -220,7 +224,7 @@ final class CalendarFile {
               : Text.of("Cancelled: {title}", title))
           .in(language);
     }
-    List<String> notes = new ArrayList<>();
+    Set<String> notes = new LinkedHashSet<>();
     for (OwnPerson person : entry.getOwnPeopleList()) {
       String waits = person.getWaits() ? " · " + Text.of("Waiting list").in(language) : "";
       notes.add(

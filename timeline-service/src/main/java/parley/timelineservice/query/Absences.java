@@ -1,5 +1,6 @@
 package parley.timelineservice.query;
 
+import com.google.common.collect.Lists;
 import java.util.List;
 import parley.log.RecordKind;
 import parley.log.SeriesRecords;
@@ -16,6 +17,18 @@ record Absences(Community community, long series) {
     List<Absence> all =
         new Absences(community, sheet.getSeries().getId()).of(user).getAbsencesList();
     return all.isEmpty() ? all : SeriesRecords.on(SeriesRecords.dayOf(sheet.getEvent()), all);
+  }
+
+  /**
+   * Returns whether a user has nobody left to answer for on the day of a sheet: she is away
+   * herself, or all people are for whom she has a name.
+   */
+  static boolean coverAll(Community community, Sheet sheet, String user) {
+    List<Long> away = Lists.transform(on(community, sheet, user), Absence::getPerson);
+    return away.contains(0L)
+        || !away.isEmpty()
+            && community.records().of(user, RecordKind.ANSWER_NAME.number()).stream()
+                .allMatch(name -> away.contains(name.put().key()));
   }
 
   /** Returns a user's absences, with the names of her people. */

@@ -112,7 +112,7 @@ record SheetStepQuery(LookupRequest request, TimelineReads reads, Visibility vis
 
     @Override
     public boolean isAway(String user, Sheet sheet) {
-      return !Absences.on(community, sheet, user).isEmpty();
+      return Absences.coverAll(community, sheet, user);
     }
   }
 }

@@ -206,7 +206,7 @@ public final class SheetMapping {
             .setIndex(row.getIndex())
             .setBy(row.getBy())
             .addAllPeople(people(row.getClaimsList()))
-            .setAway(row.getAbsencesCount() > 0)
+            .addAllAway(Lists.transform(row.getAbsencesList(), SheetMapping::person))
             .setOutdated(isOutdated(sheet, row.getRevision(), options(row.getClaimsList())));
     PostMapping.timeIfAny(row.getTimeMs()).ifPresent(answer::setTime);
     return answer;

@@ -70,16 +70,16 @@ final class AnswerNames {
     return used.containsKey(id);
   }
 
-  /** Uses a name, and returns its id. A new one is stored only by {@link #keepFor}. */
+  /** Uses a name in any case, and returns its id. A new one is stored only by {@link #keepFor}. */
   long use(String name) {
     Map<Long, String> known =
         new LinkedHashMap<>(Maps.transformValues(stored.get(), StoredName::getName));
     known.putAll(used);
     long id =
-        Maps.filterValues(known, name::equals).keySet().stream()
+        Maps.filterValues(known, name::equalsIgnoreCase).keySet().stream()
             .findFirst()
             .orElseGet(() -> random.nextLong(1, ID_MAX));
-    used.put(id, name);
+    used.put(id, known.getOrDefault(id, name));
     return id;
   }
 

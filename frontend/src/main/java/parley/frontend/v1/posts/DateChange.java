@@ -29,8 +29,7 @@ record DateChange(PlannedSeries series, Occurrence named, UpdateSeriesRequest re
   /** Validates the fields that are the same for all dates, at this cluster time. */
   void check(long nowMs) {
     if (request.hasStartTime() && series.millis(start(named)) <= nowMs) {
-      throw new InvalidInput(
-          "start_time", ErrorReason.DATE_IN_PAST, "the new start has passed: choose a later one");
+      throw inPast("start_time");
     }
     if (Math.abs(shiftMinutes()) > SHIFT_DAYS_MAX * 24 * 60) {
       throw new InvalidInput(
@@ -46,6 +45,11 @@ record DateChange(PlannedSeries series, Occurrence named, UpdateSeriesRequest re
       checkLead("deadline_time", leadMinutes(), series.value().getDaysAhead());
     }
     SheetCorrection.withOptions(series.poll(named), request.getOptionsList());
+  }
+
+  static InvalidInput inPast(String field) {
+    return new InvalidInput(
+        field, ErrorReason.DATE_IN_PAST, "the new start has passed: choose a later one");
   }
 
   static int checkDuration(String field, long minutes) {

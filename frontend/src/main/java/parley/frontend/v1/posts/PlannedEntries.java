@@ -56,7 +56,8 @@ final class PlannedEntries {
     Entry build(Entry.Builder entry) {
       if (!hasNames && entry.getOwnPeopleCount() + entry.getOwnAwayCount() > 0) {
         entry.getOwnPeopleBuilderList().forEach(it -> it.clearId().clearName());
-        entry.getOwnAwayBuilderList().forEach(it -> it.clearId().clearName());
+        // A calendar must not say that she is away if only a child is.
+        entry.getOwnAwayBuilderList().forEach(it -> it.setId(Long.signum(it.getId())).clearName());
       }
       return entry.build();
     }

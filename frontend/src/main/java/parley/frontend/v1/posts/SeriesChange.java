@@ -89,7 +89,9 @@ final class SeriesChange {
     if (named == null || named.cutOff()) {
       throw new InvalidInput(
           "number",
-          "the series has no date %d: it is deleted, or after the last day".formatted(first));
+          named == null ? ErrorReason.INVALID_FIELD : ErrorReason.DATE_AFTER_LAST_DAY,
+          "the series has no date {}: it is deleted, or after the last day",
+          first);
     }
     DateChange change = new DateChange(series, named, request);
     onDate(first, () -> change.check(nowMs));

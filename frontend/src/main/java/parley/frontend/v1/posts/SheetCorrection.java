@@ -152,6 +152,12 @@ final class SheetCorrection {
     if (before.hasSeries() && wanted.getStartMs() == 0 && old.getStartMs() != 0) {
       throw PollMapping.invalid("event.start_time", "a date of a series needs a start");
     }
+    // With a mistyped year, the date would be final at once.
+    if (before.hasSeries()
+        && wanted.getStartMs() != old.getStartMs()
+        && wanted.getStartMs() <= nowMs) {
+      throw DateChange.inPast("event.start_time");
+    }
     // The zone of its series decides who is away on a date.
     Sheet.Event event =
         before.hasSeries() ? wanted.toBuilder().setTimeZone(old.getTimeZone()).build() : wanted;

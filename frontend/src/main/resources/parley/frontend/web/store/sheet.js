@@ -6,7 +6,7 @@ import { PollState } from './ballot.js';
 import { polls } from './posts.js';
 import { Table } from './table.js';
 
-/** @typedef {{user: string, displayName?: string, choices?: number[], time?: string, index?: string, outdated?: boolean, by?: string, away?: boolean, people?: Person[]}} Answer */
+/** @typedef {{user: string, displayName?: string, choices?: number[], time?: string, index?: string, outdated?: boolean, by?: string, away?: Person[], people?: Person[]}} Answer */
 /** @typedef {{id?: string, name?: string, choices?: number[], waiting?: {option?: number, position?: number}[], mayWait?: boolean}} Person Without an id and a name, the member herself. */
 
 const ANSWERS_MAX = 10_000;

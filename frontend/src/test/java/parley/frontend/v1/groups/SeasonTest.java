@@ -153,15 +153,31 @@ class SeasonTest {
                     ParleyGrpc.getListSheetAnswersMethod(),
                     "user: ME unanswered: true index: " + post)
                 .getAnswersList())
-        .filteredOn(Answer::getAway)
-        .map(Answer::getUser)
-        .containsExactly("cy");
+        .flatMap(Answer::getAwayList)
+        .map(Sheet.Person::getName)
+        .containsExactly("Mia");
 
     reach("03-15T01:00");
     assertThat(reminders(cy)).isZero();
     assertThat(reminders(dee)).isOne();
 
     set(cy, "03-23", "03-23", "person { name: 'Mia' }");
+    reach("03-17T01:00");
+    reach("03-22T01:00");
+    assertThat(reminders(cy)).isOne();
+  }
+
+  @Test
+  void aParentIsStillRemindedForAChildWhoIsNotAway() {
+    create("READERS");
+    set(cy, "03-16", "03-16", "away: true person { name: 'Mia' }");
+    assertThat(set(cy, "03-23", "03-23", "away: true person { name: 'Leo' }")).hasSize(2);
+    assertThat(set(cy, "03-23", "03-23", "away: true person { name: 'mia' }"))
+        .as("the same child")
+        .contains("Mia 03-16 03-16", "Mia 03-23 03-23");
+
+    reach("03-15T01:00");
+    assertThat(reminders(cy)).isOne();
     reach("03-17T01:00");
     reach("03-22T01:00");
     assertThat(reminders(cy)).isOne();

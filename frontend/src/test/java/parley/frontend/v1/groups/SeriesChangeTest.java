@@ -297,6 +297,13 @@ class SeriesChangeTest {
     assertRefused(ErrorReason.DATE_TAKEN, () -> correct(0, event("03-29T18:00")));
   }
 
+  @Test
+  void aPostedDateCannotMoveIntoThePast() {
+    create(mondays());
+
+    assertRefused(ErrorReason.DATE_IN_PAST, () -> correct(0, event("01-15T18:00")));
+  }
+
   @ParameterizedTest
   @CsvSource({"Europe/Berlin, 60", "Mars/Olympus, 120"})
   void aZoneThatTheHostLacksOrKnowsDifferentlyIsNamed(String zone, int offsetInSummer) {

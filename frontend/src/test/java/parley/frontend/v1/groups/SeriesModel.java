@@ -253,6 +253,10 @@ final class SeriesModel {
       date.begins = instant(event.getStartTime());
       date.ends = event.hasEndTime() ? instant(event.getEndTime()) : date.begins;
       date.location = event.getLocation();
+      refuseIf(
+          !date.begins.equals(old.begins) && !date.begins.isAfter(now),
+          ErrorReason.DATE_IN_PAST,
+          "");
     }
     date.deadline = request.hasEndTime() ? instant(request.getEndTime()) : old.deadline;
     date.text = request.hasText() ? request.getText() : old.text;
@@ -374,7 +378,8 @@ final class SeriesModel {
   private void changeFields(List<Date> before, UpdateSeriesRequest request) {
     Date named = before.get(request.getNumber());
     if (!named.exists || named.isDeleted) {
-      refuseIf(true, ErrorReason.INVALID_FIELD, "");
+      refuseIf(
+          true, named.isDeleted ? ErrorReason.INVALID_FIELD : ErrorReason.DATE_AFTER_LAST_DAY, "");
       return;
     }
     LocalDateTime start =

@@ -256,17 +256,17 @@ class UpcomingTest {
     away(id, "", 11, false);
     assertThat(changed(1)).isEqualTo("A");
     away(id, "name: 'Lea'", 11, true);
-    assertThat(changed(1)).isEqualTo("A (Lea: Away) free");
+    assertThat(changed(1)).isEqualTo("A (Lea: Away)");
     long lea = list("").getEntries(1).getOwnAway(0).getId();
     removeName(lea);
-    assertThat(changed(1)).isEqualTo("A (…: Away) free");
+    assertThat(changed(1)).isEqualTo("A (…: Away)");
     away(id, "id: " + lea, 11, false);
     assertThat(changed(1)).isEqualTo("A");
     away(id, "name: 'Tom'", 11, true);
-    assertThat(changed(1)).isEqualTo("A (Tom: Away) free");
+    assertThat(changed(1)).isEqualTo("A (Tom: Away)");
 
     reach(5);
-    assertThat(changed(1)).isEqualTo("A (Tom: Away) free");
+    assertThat(changed(1)).isEqualTo("A (Tom: Away)");
     long post = list("page_size: 1").getEntries(0).getIndex();
     answer(cy, post, "people { name: 'Mia' choices: 1 }");
     assertThat(changed(1)).isEqualTo("A (Mia: No; Tom: Away) free");
@@ -296,7 +296,7 @@ class UpcomingTest {
             .getToken();
 
     assertThat(cluster.browser(2).get("/hooks/" + token + "/calendar.ics").body())
-        .contains("A (Yes)", "A (Away)")
+        .contains("A (Yes)", "A (…: Away)")
         .doesNotContain("Mia", "Tom");
     assertThat(
             cluster

@@ -1,8 +1,9 @@
 /** Lets a member say that she or one of her people is away for dates of a series, and take that back. */
 import { list, t } from '../../i18n/translate.js';
 import { groupNamed, titleOf } from '../../store/groups.js';
+import { polls } from '../../store/posts.js';
 import { getSeries, listSeries, setAbsence } from '../../store/series.js';
-import { answerNames, hasId, isSamePerson, knownNames } from '../../store/sheet.js';
+import { answerNames, choicesOf, hasId, isSamePerson, knownNames } from '../../store/sheet.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
 import { ask } from '../../widgets/dialog.js';
@@ -91,6 +92,17 @@ function absenceList(all) {
   return rows.length > 0 && [h('h3', {}, t('Your absences')), h('ul', { class: 'answer-names' }, rows)];
 }
 
+/** Returns those of some days for which a person has promised something. @param {Series} series @param {Person} person @param {import('../../store/series.js').Days} days */
+const answeredDays = ({ dates = [], timeZone }, person, { firstDay, lastDay }) =>
+  dates
+    .filter(({ index, skipped }) => {
+      const poll = polls.get(index ?? '');
+      const own = poll?.sheet.ownPeople?.find((/** @type {Person} */ it) => isSamePerson(it, person));
+      return own && !skipped && choicesOf(own).some(position => !poll?.options[position].declines);
+    })
+    .map(({ event }) => dayIn(event.startTime, timeZone))
+    .filter(day => firstDay <= day && day <= lastDay);
+
 /** Lets the reader add an absence from one day to another, and remove some. */
 export async function editAbsences() {
   const [all, absences] = await Promise.all([
@@ -119,10 +131,16 @@ export async function editAbsences() {
     if (!pairs.length) {
       throw new Error(t('Choose a series, and a person who can take part in it.'));
     }
+    const answered = [];
     for (const { id, person } of pairs) {
-      await setAbsence(id, person, days, true);
+      answered.push(...answeredDays(await setAbsence(id, person, days, true), person, days));
     }
-    say(t('Absence saved'));
+    const dates = list([...new Set(answered.sort())].map(day => daysText({ firstDay: day, lastDay: day }))).join('');
+    say(
+      dates
+        ? t('Absence saved. You have already answered for {dates}. Change that there.', { dates })
+        : t('Absence saved'),
+    );
   }
 
   const mixed = people && running.some(it => !it.severalPeople);

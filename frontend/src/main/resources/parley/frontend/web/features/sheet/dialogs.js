@@ -22,13 +22,13 @@ const PAGE_SIZE = 50;
 /** @param {{answer: Answer, name?: string, waiting?: {position?: number}}[]} holders @param {(answer: Answer) => unknown[] | false} [tool] */
 function people(holders, tool) {
   const rows = holders.map(({ answer, name, waiting }) => {
-    const { user, outdated, by, away } = answer;
+    const { user, outdated, by, away = [] } = answer;
     const lines = [
       name && h('bdi', { class: 'sheet-person' }, name),
       nameLink(user),
       waiting && h('small', {}, waitingText(waiting.position)),
       by && h('small', {}, enteredText(by)),
-      away && h('small', {}, t('Away')),
+      away.map(it => h('small', {}, it.name ? t('Away: {names}', { names: it.name }) : t('Away'))),
       outdated && h('small', { class: 'outdated' }, t('Answered before a change')),
     ];
     return h('li', { 'data-user': user }, avatar(user), h('div', {}, lines), ...(tool?.(answer) || []));

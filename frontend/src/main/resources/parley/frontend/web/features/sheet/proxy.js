@@ -36,7 +36,7 @@ function personFields(state, person, legend, name) {
 }
 
 /** Resolves with whether the member's answer is no longer this one. @param {SheetState} state @param {import('../../store/sheet.js').Answer} answer */
-export async function answerFor(state, { user, index, people = [] }) {
+export async function answerFor(state, { user, index, away = [], people = away }) {
   const name = displayName(user);
   const known = [people.find(person => !hasId(person)) ?? {}, ...people.filter(hasId)];
   const rows = known.map((it, i) => personFields(state, it, hasId(it) ? personName(it) : name, `choice${i}`));

@@ -23,8 +23,9 @@ async function create() {
   ].map(text => h('p', {}, text));
   const names = choice({ type: 'checkbox', name: 'names' }, t('Also name the people for whom I answer'));
   async function submit() {
-    const access = names.firstChild.checked ? 'CALENDAR_WITH_NAMES' : 'CALENDAR';
-    ({ token } = await requestToken({ label: t('Calendar'), access }));
+    const withNames = { label: t('Calendar with names'), access: 'CALENDAR_WITH_NAMES' };
+    const plain = { label: t('Calendar'), access: 'CALENDAR' };
+    ({ token } = await requestToken(names.firstChild.checked ? withNames : plain));
   }
   await ask(t('Add to my calendar'), [...consequences, names], t('Create address'), submit, 'primary');
   if (token && me() === owner) {
