@@ -225,7 +225,7 @@ class ArchitectureTest {
                   + "|AddressBook|Broadcasts|MailJobs|ReactionMethods|EarlierLinks|MailInvitationsMethod"
                   + "|PostMethods|ResentPosts|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
                   + "|Challenges|SecondFactorCheck|LoggedPictures.*|PolicyMethods|Recipients"
-                  + "|PersonalRulesCache.*|AccessControl|TokenRenewal|Round|Erasure|PollEndTask.*|SeriesTask|Courier|Shift|DelayedPushLog|Profiles|CommunityReader|ReportMethods.*)")
+                  + "|PersonalRulesCache.*|AccessControl|TokenRenewal|Round|Erasure|PollEndTask.*|SeriesTask|SeriesDates|Courier|Shift|DelayedPushLog|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")
           .because(
@@ -257,7 +257,7 @@ class ArchitectureTest {
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPosts|ReportMethods|ReactionMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
-                  + "|PictureDeletion|LoggedPictures.*|UploadedPictures|Erasure|PollEndTask.*|PublishTask|SeriesTask|PinMethods|PolicyMethods)")
+                  + "|PictureDeletion|LoggedPictures.*|UploadedPictures|Erasure|PollEndTask.*|PublishTask|SeriesTask|SeriesDates|PinMethods|PolicyMethods)")
           .should()
           .accessTargetWhere(
               describe(

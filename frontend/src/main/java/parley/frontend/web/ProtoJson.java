@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import parley.frontend.cache.Memo;
+import parley.proto.v1.ListUpcomingResponse.Entry;
 import parley.proto.v1.Post;
 import parley.proto.v1.User;
 
@@ -37,7 +38,7 @@ final class ProtoJson {
 
   private static final Map<Descriptor, Field[]> FIELDS = new ConcurrentHashMap<>();
 
-  private static final Memo<Message, String> POSTS_AND_USERS =
+  private static final Memo<Message, String> RECURRING =
       new Memo<>((message, json) -> 4 * json.length());
 
   private ProtoJson() {}
@@ -106,10 +107,10 @@ final class ProtoJson {
     }
   }
 
-  /** Posts and users recur on many pages. */
+  /** Posts and users recur on many pages, and an open Upcoming reads its entries every 10 s. */
   private static void writeNested(Message message, JsonWriter json) throws IOException {
-    if (message instanceof Post || message instanceof User) {
-      json.jsonValue(POSTS_AND_USERS.get(message, ProtoJson::encoded));
+    if (message instanceof Post || message instanceof User || message instanceof Entry) {
+      json.jsonValue(RECURRING.get(message, ProtoJson::encoded));
     } else {
       writeMessage(message, json);
     }

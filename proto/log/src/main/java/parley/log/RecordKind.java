@@ -80,9 +80,9 @@ public enum RecordKind {
   /** The name of a person for whom the owner answers on sheets, by a random number. */
   ANSWER_NAME(30, 30, 256, Readers.OWNER, EntryCodec.SEASON_FORMAT),
   /** A sheet that the owner repeats in a group. See {@link SeriesRecords}. */
-  SERIES(31, 100, 32_768, Readers.OWNER, EntryCodec.SEASON_FORMAT),
+  SERIES(31, 60, 32_768, Readers.OWNER, EntryCodec.SEASON_FORMAT),
   /** The days on which the owner's people miss a series, by the key of that series. */
-  ABSENCES(33, 1_000, 4_096, Readers.OWNER, EntryCodec.TRANSACTION_FORMAT),
+  ABSENCES(33, 500, 2_048, Readers.OWNER, EntryCodec.TRANSACTION_FORMAT),
 
   /** The DelayedPushes of a user, which the next primary sends, under key 0. */
   DELAYED_PUSHES(32, 1, 4_096, Readers.HOSTS, EntryCodec.SAFE_DEFAULTS_FORMAT);

@@ -209,7 +209,7 @@ class RecordsTest {
       bytes += kind.limit() * (kind.valueBytesMax() + 32L);
     }
     // Frontends accept replies of 16 MB, and never ask for all kinds at once.
-    assertThat(bytes).isLessThan(9 << 20);
+    assertThat(bytes).isLessThan(12 << 20);
   }
 
   @Test

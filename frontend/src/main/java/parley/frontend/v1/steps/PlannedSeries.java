@@ -3,6 +3,7 @@ package parley.frontend.v1.steps;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
+import com.google.protobuf.ByteString;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -19,6 +20,7 @@ import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import parley.frontend.cache.Memo;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.steps.Occurrence.Option;
 import parley.log.Command;
@@ -44,6 +46,10 @@ public final class PlannedSeries {
   /** The most days from the first date to the last day. */
   public static final int DAYS_MAX = 366;
 
+  /** Each member's Upcoming reads the same records. */
+  private static final Memo<ByteString, Optional<StoredSeries>> DECODED =
+      new Memo<>((bytes, value) -> 20 * bytes.size());
+
   private final SheetReply.Series stored;
   private final StoredSeries value;
   private final More more;
@@ -67,7 +73,9 @@ public final class PlannedSeries {
 
   /** Decodes a record, unless it is erased. */
   public static Optional<PlannedSeries> of(SheetReply.Series stored) {
-    return SeriesRecords.decode(stored.getValue()).map(it -> new PlannedSeries(stored, it));
+    return DECODED
+        .get(stored.getValue(), SeriesRecords::decode)
+        .map(it -> new PlannedSeries(stored, it));
   }
 
   /** Decodes an author's own records, including deleted series. */
