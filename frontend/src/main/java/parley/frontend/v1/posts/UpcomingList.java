@@ -108,7 +108,6 @@ final class UpcomingList {
   private final List<SheetReply.Series> planRecords;
 
   private final Supplier<Map<Long, PlannedSeries>> series;
-  private final Map<List<String>, String> titles = new HashMap<>();
   private final Set<Long> readPosts = new HashSet<>();
   private final List<Row> posted = new ArrayList<>();
 

@@ -65,6 +65,8 @@ export function awayButton(id, day, away = []) {
 
 /** Creates that button for a posted date on which somebody is away. Others simply answer. @param {Record<string, any>} sheet */
 export const postedAway = ({ series, event, ownAway, cancelled, isFinal }) =>
+  series &&
+  event &&
   ownAway?.length > 0 &&
   !(cancelled || isFinal) &&
   awayButton(series.id, dayIn(event.startTime, event.timeZone), ownAway);
