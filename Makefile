@@ -22,7 +22,7 @@ export MAVEN_OPTS ?= -XX:+IgnoreUnrecognizedVMOptions -XX:ReservedCodeCacheSize=
   -XX:InlineSmallCode=400 -XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:-DoEscapeAnalysis -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0
 
 .DEFAULT_GOAL := build
-.PHONY: build product run test test-frontend test-others test-page exhaustive style lint verify system operations evaluation chaos simulate model bench replay faults fuzz crash classes dist packages container clean help
+.PHONY: build product run test test-frontend test-others test-page exhaustive style lint verify system operations evaluation chaos simulate model prices bench replay faults fuzz crash classes dist packages container clean help
 
 COMMA := ,
 MODULES := $(shell sed -n 's|^ *<module>\(.*\)</module>|\1|p' pom.xml)
@@ -139,6 +139,13 @@ ifndef SEED
 	$(call suite,$(TAGGED))
 	@$(MAKE) --no-print-directory -o build crash KILLS=$(or $(KILLS),50)
 endif
+
+# A write runs only once in each turn, so its code must be compiled early.
+prices: build ## List the CPU time of every call, Mastodon route and background task, the worst first; TURNS=3 takes some minutes
+	$(SHORT_MVN) -q $(COMPILED) verify dependency:build-classpath -DskipTests -pl frontend -am -Dmdep.outputFile=target/test.classpath
+	$(JAVA) -XX:+UseSerialGC -Xmx2g -Xmn256m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.05 -XX:ReservedCodeCacheSize=240m \
+	  -cp "frontend/target/test-classes:frontend/target/classes:$$(cat frontend/target/test.classpath)" \
+	  $(if $(TURNS),-Dturns=$(TURNS)) parley.frontend.cost.Prices
 
 # Shortcuts for single experiments.
 bench: EXPERIMENTS = costs

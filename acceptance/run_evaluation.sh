@@ -26,7 +26,7 @@ done
 shift
 
 scripts/install_tools.sh plots
-if [[ $experiments == *reading* || $experiments == *pages* ]]; then
+if [[ $experiments == *reading* || $experiments == *pages* || $experiments == *wrk* ]]; then
   scripts/install_tools.sh evaluation
 fi
 for experiment in opening online faults; do

@@ -68,12 +68,12 @@ record Proc(long pid) {
         : List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
   }
 
-  /** Returns the processor time of each JIT compiler thread, by its id. */
-  Map<String, Duration> compilerTimes() {
+  /** Returns the processor time of each thread whose name matches, by its id. */
+  Map<String, Duration> threadTimes(String name) {
     Map<String, Duration> times = new HashMap<>();
     for (String id : Objects.requireNonNullElse(file("task").toFile().list(), new String[0])) {
       String nanos = read("task/" + id + "/schedstat").split(" ", 2)[0];
-      if (read("task/" + id + "/comm").matches("(?s)C[12] Compiler.*") && !nanos.isEmpty()) {
+      if (read("task/" + id + "/comm").strip().matches(name) && !nanos.isEmpty()) {
         times.put(id, Duration.ofNanos(Long.parseLong(nanos)));
       }
     }

@@ -2,6 +2,7 @@ package parley.acceptance.cluster;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import parley.common.config.ProcessKind;
 
@@ -20,6 +21,11 @@ public record ServiceProcess(ProcessKind processKind, int host, long pid) {
   /** Whether both are the same process of the same host, now or before. */
   public boolean isInThePlaceOf(ServiceProcess other) {
     return processKind == other.processKind && host == other.host;
+  }
+
+  /** Returns the CPU time of each thread whose name matches a regular expression, by its id. */
+  public Map<String, Duration> threadTimes(String name) {
+    return new Proc(pid).threadTimes(name);
   }
 
   /** Returns its resources, or nothing if it has ended. */

@@ -13,6 +13,9 @@ public final class WarmUp {
   /** The length of a load's round. */
   public static final int ROUND_SECONDS = 3;
 
+  /** Matches the names of the compilers' threads. */
+  public static final String COMPILERS = "C[12] Compiler.*";
+
   /** All compilers together use this share of one processor at most when they have finished. */
   private static final double FINISHED_SHARE = 0.06;
 
@@ -56,8 +59,8 @@ public final class WarmUp {
 
   private static Map<String, Duration> compilerTimes(LocalCluster hosts) {
     Map<String, Duration> times =
-        new HashMap<>(new Proc(ProcessHandle.current().pid()).compilerTimes());
-    hosts.processes().forEach(process -> times.putAll(new Proc(process.pid()).compilerTimes()));
+        new HashMap<>(new Proc(ProcessHandle.current().pid()).threadTimes(COMPILERS));
+    hosts.processes().forEach(process -> times.putAll(process.threadTimes(COMPILERS)));
     return times;
   }
 }

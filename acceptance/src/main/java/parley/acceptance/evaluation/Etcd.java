@@ -40,7 +40,11 @@ final class Etcd implements AutoCloseable {
   private final List<Process> members = new ArrayList<>();
   private final List<ManagedChannel> channels = new ArrayList<>();
 
-  private Etcd() {}
+  private final LocalCluster hosts;
+
+  private Etcd(LocalCluster hosts) {
+    this.hosts = hosts;
+  }
 
   /**
    * Starts a member on each host, and waits until a write succeeds.
@@ -48,14 +52,14 @@ final class Etcd implements AutoCloseable {
    * @throws IOException also if it is not installed
    */
   static Etcd start(LocalCluster hosts) throws IOException {
-    Etcd etcd = new Etcd();
+    Etcd etcd = new Etcd(hosts);
     try {
       String all =
           IntStream.rangeClosed(1, LocalCluster.COUNT)
               .mapToObj(host -> "host" + host + "=" + url(hosts, host, PEER_PORT))
               .collect(Collectors.joining(","));
       for (int host = 1; host <= LocalCluster.COUNT; host++) {
-        etcd.add(hosts, host, all);
+        etcd.add(host, all);
       }
       PATIENCE.await("etcd takes a write", etcd::takesWrite);
       return etcd;
@@ -69,7 +73,7 @@ final class Etcd implements AutoCloseable {
     return "http://" + hosts.address(host) + ":" + port;
   }
 
-  private void add(LocalCluster hosts, int host, String all) throws IOException {
+  private void add(int host, String all) throws IOException {
     String clients = url(hosts, host, CLIENT_PORT);
     String peers = url(hosts, host, PEER_PORT);
     List<String> command =
@@ -99,6 +103,11 @@ final class Etcd implements AutoCloseable {
             .usePlaintext()
             .directExecutor()
             .build());
+  }
+
+  /** Returns the address of a member's JSON gateway. */
+  String url(int host) {
+    return url(hosts, host, CLIENT_PORT);
   }
 
   /** Returns the members' processes by name. */

@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
       "  ordinary   writes, delivery and a burst, in turn with the baseline",
       "  burst      30,000 posts over hw2, in turn with the baseline",
       "  http       writes over HTTP, in turn with etcd",
+      "  wrk        the same with wrk and a fixed warm-up, also with the baseline",
       "  posting    the CPU time of a post by interface, in turn with the baseline",
       "  cold       a start and a killed primary, in turn with the baseline",
       "  warming    the rate in the first five minutes after a start",
@@ -168,6 +169,8 @@ final class EvaluationMain implements Callable<Integer> {
     experiments.put("kills", (hosts, report) -> Kills.run(hosts, report, seconds, cells()));
     experiments.put("http", (hosts, report) -> OrdinaryLoads.overHttp(hosts, report, seconds));
     experiments.put(
+        "wrk", (hosts, report) -> WrkLoads.run(hosts, Optional.ofNullable(baseline), report));
+    experiments.put(
         "posting",
         (hosts, report) ->
             OrdinaryLoads.postingCosts(hosts, baseline == null ? home : baseline, report, seconds));
@@ -267,7 +270,8 @@ final class EvaluationMain implements Callable<Integer> {
 
   private static void prepare(LocalCluster hosts, String experiment)
       throws IOException, InterruptedException {
-    if (List.of("pages", "writes", "http", "posting", "ordinary", "cold", "warming", "series")
+    if (List.of(
+            "pages", "writes", "http", "wrk", "posting", "ordinary", "cold", "warming", "series")
         .contains(experiment)) {
       return; // They start their own builds.
     }

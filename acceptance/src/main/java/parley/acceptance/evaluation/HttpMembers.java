@@ -30,7 +30,7 @@ final class HttpMembers implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private int created;
 
-  private record Member(String name, int host, HttpConnection connection, String token) {}
+  record Member(String name, int host, HttpConnection connection, String token) {}
 
   HttpMembers(LocalCluster hosts) {
     this.hosts = hosts;
@@ -66,7 +66,7 @@ final class HttpMembers implements AutoCloseable {
     return authors.stream().<Writers.Client>map(author -> () -> post(author, kind)).toList();
   }
 
-  private Member signUp() {
+  Member signUp() {
     String name = LiveStream.userName(created);
     int host = 1 + created++ % LocalCluster.COUNT;
     Member stranger = new Member(name, host, new HttpConnection(hosts.web(host), loops.next()), "");

@@ -314,6 +314,12 @@ public final class Lookup extends Query<Lookup.Found> {
   /** Asks for the reader's talks by their news, and leaves out talks without news. */
   public Lookup talksWithNews() {
     request.getTalksBuilder().setByNews(true);
+    return withoutUnread(true);
+  }
+
+  /** Saves the count of the unread talks, which reads up to 100 of them. */
+  public Lookup withoutUnread(boolean isLeftOut) {
+    request.getTalksBuilder().setWithoutUnread(isLeftOut);
     return this;
   }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.frontend.cost.Row.Option;
@@ -23,6 +24,7 @@ import parley.frontend.fake.FakeMailServer;
 import parley.frontend.fake.FakePasskey;
 import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
+import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Photos;
 import parley.frontend.fake.Simulation;
@@ -30,8 +32,8 @@ import parley.log.RecordKind;
 import parley.proto.records.MailRequests;
 import parley.proto.v1.ParleyGrpc;
 
-/** Sends all rows to one community, and measures each. Runs inside a {@link MeteredLoader}. */
-final class CostRun {
+/** Sends rows to one community, and checks their responses. */
+final class CostRun implements AutoCloseable {
   /** Not the primary's host, whose background work belongs to no request. */
   private static final int HOST = 2;
 
@@ -41,19 +43,27 @@ final class CostRun {
   /** Public streams poll every 5 s. */
   private static final Duration LIVE_TIME = Duration.ofSeconds(6);
 
-  private final FakeCluster cluster;
+  private final FakePushService push = FakePushService.inMemory();
+  private final FakeCluster cluster =
+      new FakeMailServer()
+          .cluster(
+              push,
+              Map.of("shareCalls", 1_000_000, "push", true, "pushLocal", Set.of(push.origin())));
   private final Map<String, String> values;
   private final byte[] photo = Photos.jpeg(9, 9);
   private final FakePasskey passkey = new FakePasskey();
 
-  private CostRun(FakeCluster cluster, FakePhone phone, int size) throws IOException {
-    this.cluster = cluster;
+  /**
+   * @param fill fills the store, and returns the variables of the rows
+   */
+  CostRun(Function<FakeStore, Map<String, String>> fill) throws IOException {
+    FakePhone phone = push.phone();
     cluster.store().setTime(NOW.toEpochMilli());
     // The primary's frontend creates the push key.
     cluster.frontend(1);
     Simulation.advance(Duration.ofSeconds(2));
     cluster.stop(1);
-    values = Population.fill(cluster.store(), size);
+    values = fill.apply(cluster.store());
     values.put("photo", TextFormat.escapeBytes(photo));
     cluster.converter().hold();
     values.put("endpoint", phone.endpoint());
@@ -63,30 +73,33 @@ final class CostRun {
     Simulation.advance(Duration.ofSeconds(2));
   }
 
-  /** Returns the work of each of the first rows. Fails if a response is not the expected one. */
+  /** Returns the work of each of the first rows. Runs inside a {@link MeteredLoader}. */
   static List<Work> measureFirst(int rows, int size) throws IOException {
-    try (FakePushService push = FakePushService.inMemory();
-        FakeCluster cluster =
-            new FakeMailServer()
-                .cluster(
-                    Map.of(
-                        "shareCalls",
-                        1_000_000,
-                        "push",
-                        true,
-                        "pushLocal",
-                        Set.of(push.origin())))) {
-      CostRun run = new CostRun(cluster, push.phone(), size);
+    try (CostRun run = new CostRun(store -> Population.fill(store, size))) {
       List<Work> work = new ArrayList<>();
       for (Row row : Row.readAll().subList(0, rows)) {
-        work.add(run.measure(row));
+        run.prepare(row);
+        AtomicReference<String> response = new AtomicReference<>();
+        work.add(WorkMeter.measure(() -> response.set(run.send(row).finish())));
+        run.check(row, response.get());
       }
       return work;
     }
   }
 
+  FakeCluster cluster() {
+    return cluster;
+  }
+
+  @Override
+  public void close() {
+    try (push) {
+      cluster.close();
+    }
+  }
+
   /** Provides the variables that a mailbox, an authenticator app or a browser would provide. */
-  private void prepare(Row row) throws IOException {
+  void prepare(Row row) throws IOException {
     if (row.request().contains("$emailCode")) {
       MailRequests stored =
           MailRequests.parseFrom(
@@ -107,20 +120,17 @@ final class CostRun {
     }
   }
 
-  private Work measure(Row row) throws IOException {
-    prepare(row);
-    AtomicReference<String> response = new AtomicReference<>();
-    Work work = WorkMeter.measure(() -> response.set(complete(row)));
-    find(row, "^" + row.option(Option.STATUS).orElse("(OK|200) "), response.get());
-    row.option(Option.SHOWS).ifPresent(text -> find(row, text, response.get()));
+  /** Fails if a response is not the expected one, and keeps what later rows need of it. */
+  void check(Row row, String response) {
+    find(row, "^" + row.option(Option.STATUS).orElse("(OK|200) "), response);
+    row.option(Option.SHOWS).ifPresent(text -> find(row, text, response));
     row.option(Option.KEEP)
         .map(keep -> keep.split(" "))
         .ifPresent(
             keep -> {
               String field = "\\b" + keep[1] + "\"?: ?\"?([^\"\\s,]+)";
-              values.put(keep[0], find(row, field, response.get()).group(1));
+              values.put(keep[0], find(row, field, response).group(1));
             });
-    return work;
   }
 
   private static Matcher find(Row row, String regex, String response) {
@@ -132,20 +142,20 @@ final class CostRun {
     return found;
   }
 
-  private String complete(Row row) {
+  /** Sends a request, and runs the hosts until its response has arrived. */
+  Exchange send(Row row) {
     Exchange exchange = row.isHttp() ? sendHttp(row) : call(row);
     if (row.option(Option.LIVE).isPresent()) {
       Simulation.settle();
       cluster.store().reply("star", "breaking #hot @ann", 0, "ann");
       cluster.store().reply("ann", "breaking @star", 0, "star");
       Simulation.advance(LIVE_TIME);
+    } else if (row.option(Option.OPENS).isPresent()) {
+      Simulation.settle();
     } else {
       Simulation.finished(exchange.end());
     }
-    String response = exchange.response().get();
-    exchange.cancel().run();
-    Simulation.settle();
-    return response;
+    return exchange;
   }
 
   private Exchange call(Row row) {
@@ -166,7 +176,7 @@ final class CostRun {
     Browser browser = cluster.browser(HOST);
     HttpRequest.Builder request = browser.request(words[0]);
     if (!row.caller().equals("-")) {
-      request.header("authorization", authorization(row));
+      request.header("authorization", authorization(row)).header("parley-features", "groups");
     }
     return row.option(Option.UPLOAD).isPresent()
         ? Exchange.upload(browser, request, photo)

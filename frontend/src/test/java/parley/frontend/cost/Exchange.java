@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.primitives.Bytes;
+import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
@@ -13,17 +14,28 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.ClientStream;
 import parley.frontend.fake.ParleyClient;
+import parley.frontend.fake.Simulation;
 
 /**
  * A request that has been sent over gRPC or HTTP.
  *
  * @param response returns the status and all that has arrived so far
+ * @param bytes returns the size of what has arrived so far
  */
-record Exchange(Future<?> end, Supplier<String> response, Runnable cancel) {
+record Exchange(Future<?> end, Supplier<String> response, IntSupplier bytes, Runnable cancel) {
+  /** Ends the request, and returns the response as it was until then. */
+  String finish() {
+    String received = response.get();
+    cancel.run();
+    Simulation.settle();
+    return received;
+  }
+
   static <Q, R> Exchange call(
       ParleyClient client, MethodDescriptor<Q, R> method, String... messages) {
     ClientStream<Q, R> stream = new ClientStream<>(Integer.MAX_VALUE);
@@ -38,6 +50,7 @@ record Exchange(Future<?> end, Supplier<String> response, Runnable cancel) {
         () ->
             (stream.hasEnded() && !stream.end().isOk() ? stream.end() + " " : "OK ")
                 + stream.received().stream().map(Object::toString).collect(joining()),
+        () -> stream.received().stream().mapToInt(one -> ((Message) one).getSerializedSize()).sum(),
         stream::cancel);
   }
 
@@ -74,6 +87,7 @@ record Exchange(Future<?> end, Supplier<String> response, Runnable cancel) {
                   return BodySubscribers.ofByteArrayConsumer(
                       part -> part.ifPresent(body::writeBytes));
                 });
-    return new Exchange(end, () -> status + " " + body.toString(UTF_8), () -> end.cancel(true));
+    return new Exchange(
+        end, () -> status + " " + body.toString(UTF_8), body::size, () -> end.cancel(true));
   }
 }

@@ -12,11 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A line of {@code requests.txt}, whose header explains the format.
+ * A line of {@code requests.txt} or {@code prices.txt}, whose headers explain the format.
  *
  * @param method of {@code parley.v1} or of HTTP
  */
-record Row(int line, String caller, String method, String request, Map<Option, String> options) {
+record Row(
+    String place, String caller, String method, String request, Map<Option, String> options) {
   enum Option {
     SHOWS,
     KEEP,
@@ -24,22 +25,29 @@ record Row(int line, String caller, String method, String request, Map<Option, S
     UPLOAD,
     LIVE,
     CALLS,
-    GROWS
+    GROWS,
+    NAME,
+    DAILY,
+    OPENS,
+    TASK
   }
 
   static List<Row> readAll() throws IOException {
-    List<String> lines =
-        Resources.readLines(Resources.getResource(Row.class, "requests.txt"), UTF_8);
+    return read("requests.txt");
+  }
+
+  static List<Row> read(String file) throws IOException {
+    List<String> lines = Resources.readLines(Resources.getResource(Row.class, file), UTF_8);
     List<Row> rows = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
       if (!lines.get(i).isBlank() && !lines.get(i).startsWith("#")) {
-        rows.add(parse(i + 1, lines.get(i)));
+        rows.add(parse(file + ":" + (i + 1), lines.get(i)));
       }
     }
     return rows;
   }
 
-  private static Row parse(int line, String text) {
+  private static Row parse(String place, String text) {
     List<String> cells = List.of(text.split(" \\| "));
     Map<Option, String> options = new EnumMap<>(Option.class);
     for (String cell : cells.subList(1, cells.size())) {
@@ -47,7 +55,7 @@ record Row(int line, String caller, String method, String request, Map<Option, S
       options.put(Option.valueOf(words[0].toUpperCase(Locale.ROOT)), words[1].strip());
     }
     String[] words = (cells.get(0) + " ").split(" ", 3);
-    return new Row(line, words[0], words[1], words[2].strip(), options);
+    return new Row(place, words[0], words[1], words[2].strip(), options);
   }
 
   Optional<String> option(Option option) {
@@ -57,6 +65,12 @@ record Row(int line, String caller, String method, String request, Map<Option, S
   /** Returns the budget of calls to replicas, of which a batch is one. */
   int callsMax() {
     return option(Option.CALLS).map(Integer::parseInt).orElse(1);
+  }
+
+  /** Returns whether the request changes nothing, and so can be repeated. */
+  boolean isRead() {
+    return method.matches("GET|(Get|BatchGet|List|Search).*") && option(Option.LIVE).isEmpty()
+        || option(Option.OPENS).isPresent();
   }
 
   boolean isHttp() {
@@ -73,6 +87,6 @@ record Row(int line, String caller, String method, String request, Map<Option, S
 
   @Override
   public String toString() {
-    return "requests.txt:%d: %s %s %s".formatted(line, caller, method, request);
+    return "%s: %s %s %s".formatted(place, caller, method, request);
   }
 }

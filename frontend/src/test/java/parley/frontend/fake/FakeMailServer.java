@@ -46,6 +46,11 @@ public final class FakeMailServer implements MailTransport {
     return cluster(new MemoryNetwork(), own);
   }
 
+  /** Does the same for a cluster that can also reach a push service. */
+  public FakeCluster cluster(FakePushService push, Map<String, Object> own) {
+    return cluster(new MemoryNetwork(push), own);
+  }
+
   FakeCluster cluster(MemoryNetwork network, Map<String, Object> own) {
     Map<String, Object> all =
         new HashMap<>(Map.of("mail", settings(1_500, 600), "webAddress", ORIGIN));

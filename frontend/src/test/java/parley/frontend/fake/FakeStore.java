@@ -22,6 +22,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -90,6 +91,7 @@ import parley.timelineservice.state.Result;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.state.StateMachine;
 import parley.timelineservice.state.reads.TimelineReads;
+import parley.timelineservice.store.StoredCopy;
 
 /**
  * Three timeline services that share one log in memory, and whose failures a test directs: changes
@@ -152,6 +154,7 @@ public final class FakeStore implements AutoCloseable {
   private final Map<String, Runnable> beforeNext = new HashMap<>();
 
   private final Set<Integer> ofLastRelease = new HashSet<>();
+  private Optional<StoredCopy> disk = Optional.empty();
   private int roundTrips;
   private long timeMs;
   private int format = EntryCodec.FORMAT;
@@ -171,6 +174,15 @@ public final class FakeStore implements AutoCloseable {
     Map<Integer, InetSocketAddress> addresses = new HashMap<>();
     hosts.forEach((id, host) -> addresses.put(id, host.address));
     return addresses;
+  }
+
+  /** From now on the hosts read from real storage in this folder. The caller closes it last. */
+  public synchronized StoredCopy useDisk(Path folder) {
+    StoredCopy copy = new StoredCopy(folder, timeline);
+    copy.catchUp();
+    disk = Optional.of(copy);
+    hosts.values().forEach(host -> host.readFrom(copy.reads()));
+    return copy;
   }
 
   /** Makes another host primary. All streams end, and outstanding messages get no answer. */
@@ -755,6 +767,7 @@ public final class FakeStore implements AutoCloseable {
   }
 
   private synchronized void pump() {
+    disk.ifPresent(StoredCopy::catchUp);
     hosts.values().forEach(Host::pump);
     long now = network.nanoTime();
     for (FrontendStream stream : streams) {
@@ -768,7 +781,8 @@ public final class FakeStore implements AutoCloseable {
   /** One timeline service. */
   private final class Host extends StoreGrpc.StoreImplBase {
     final int id;
-    final TimelineReads reads = timeline.reads(this::applied);
+    TimelineReads reads;
+    ServerServiceDefinition queries;
 
     final Server server;
     final InetSocketAddress address;
@@ -788,6 +802,7 @@ public final class FakeStore implements AutoCloseable {
 
     Host(int id) {
       this.id = id;
+      readFrom(timeline.reads(this::applied));
       try {
         TestNetwork.Store started = network.startStore(service());
         server = started.server();
@@ -797,12 +812,16 @@ public final class FakeStore implements AutoCloseable {
       }
     }
 
+    void readFrom(TimelineReads source) {
+      reads = source;
+      queries = DirectQueries.of(id, source).bindService();
+    }
+
     private ServerServiceDefinition service() {
       ServerServiceDefinition.Builder service =
           ServerServiceDefinition.builder(StoreGrpc.getServiceDescriptor());
       ServerServiceDefinition played = bindService();
-      for (ServerMethodDefinition<?, ?> method :
-          DirectQueries.of(id, reads).bindService().getMethods()) {
+      for (ServerMethodDefinition<?, ?> method : queries.getMethods()) {
         if (PLAYED.contains(method.getMethodDescriptor().getBareMethodName())) {
           service.addMethod(played.getMethod(method.getMethodDescriptor().getFullMethodName()));
         } else {
@@ -969,10 +988,15 @@ public final class FakeStore implements AutoCloseable {
         || withholdsSettings;
   }
 
+  @SuppressWarnings("unchecked") // A method's name determines its types.
   private <Q, A> ServerMethodDefinition<Q, A> directed(
-      int host, ServerMethodDefinition<Q, A> real) {
-    return real.withServerCallHandler(
-        (call, headers) -> new Question<>(host, call).passTo(real.getServerCallHandler(), headers));
+      int host, ServerMethodDefinition<Q, A> method) {
+    String name = method.getMethodDescriptor().getFullMethodName();
+    return method.withServerCallHandler(
+        (call, headers) -> {
+          var real = (ServerMethodDefinition<Q, A>) hosts.get(host).queries.getMethod(name);
+          return new Question<>(host, call).passTo(real.getServerCallHandler(), headers);
+        });
   }
 
   /** One call of the real service. It runs under the store's lock, with the faults of the test. */
@@ -1217,7 +1241,9 @@ public final class FakeStore implements AutoCloseable {
         if (ignoresPreconditions) {
           decoded = decoded.stream().map(FakeStore::withoutPreconditions).toList();
         }
-        for (Result result : timeline.apply(decoded).results()) {
+        List<Result> results = timeline.apply(decoded).results();
+        disk.ifPresent(StoredCopy::catchUp);
+        for (Result result : results) {
           Result.Executed executed =
               result instanceof Result.Duplicate again
                   ? new Result.Executed(again.outcome(), 0)

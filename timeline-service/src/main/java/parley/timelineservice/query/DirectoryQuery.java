@@ -41,11 +41,8 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads, Visibility visi
     }
     int total = listed.getCardinality();
     int end = (int) Math.min(total, (long) request.getFrom() + request.getLimit());
-    List<Integer> ranked = List.of();
-    if (request.getDirectory().getByActivity()) {
-      ranked =
-          total <= RANKED_MAX ? byLastPost(listed.toArray()) : recentAuthors(listed::contains, end);
-    }
+    List<Integer> ranked =
+        request.getDirectory().getByActivity() ? byActivity(listed, end) : List.of();
     ranked.forEach(listed::remove);
     List<Integer> ids = new ArrayList<>();
     for (int position = request.getFrom(); position < end; position++) {
@@ -53,6 +50,17 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads, Visibility visi
           position < ranked.size() ? ranked.get(position) : listed.select(total - 1 - position));
     }
     return new UsersQuery.Page(ids, end, end < total);
+  }
+
+  /** The newest posts usually fill a page, and cost less than a look at every author. */
+  private List<Integer> byActivity(RoaringBitmap listed, int wanted) {
+    if (listed.getCardinality() > RANKED_MAX) {
+      return recentAuthors(listed::contains, wanted, RANKED_MAX);
+    }
+    List<Integer> recent = recentAuthors(listed::contains, wanted, POSTS_PER_READ);
+    return recent.size() >= wanted
+        ? recent
+        : byLastPost(listed.stream().filter(id -> reads.postCount(id) > 0).toArray());
   }
 
   /** Tests only the candidates, because the caller may follow a million users. */
@@ -66,7 +74,7 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads, Visibility visi
                 && visibility.standing(id).isMember()
                 && (caller == Users.UNKNOWN || !community.follows().has(caller, id));
     int end = (int) Math.min(2L * RANKED_MAX, (long) request.getFrom() + request.getLimit());
-    Set<Integer> found = new LinkedHashSet<>(recentAuthors(isSuggested, end + 1));
+    Set<Integer> found = new LinkedHashSet<>(recentAuthors(isSuggested, end + 1, RANKED_MAX));
     IntIterator newest = listed.getReverseIntIterator();
     for (int i = 0; i < RANKED_MAX && newest.hasNext() && found.size() <= end; i++) {
       int id = newest.next();
@@ -106,11 +114,11 @@ record DirectoryQuery(UsersRequest request, TimelineReads reads, Visibility visi
     return List.copyOf(byIndex.values());
   }
 
-  private List<Integer> recentAuthors(IntPredicate isListed, int wanted) {
+  private List<Integer> recentAuthors(IntPredicate isListed, int wanted, int postsMax) {
     Set<Integer> authors = new LinkedHashSet<>();
     long upTo = reads.appliedIndex();
     for (int read = 0;
-        read < RANKED_MAX && upTo > 0 && authors.size() < wanted;
+        read < postsMax && upTo > 0 && authors.size() < wanted;
         read += POSTS_PER_READ) {
       Cancellation.check();
       TimelineReads.Found found =

@@ -304,7 +304,7 @@ final class LookupQuery {
                 && !reads
                     .community()
                     .allowsTalk(request.getCaller(), request.getTalks().getOthersList()))
-        .setUnreadTalks(query.unread())
+        .setUnreadTalks(request.getTalks().getWithoutUnread() ? 0 : query.unread())
         .setTalksIncomplete(query.isIncomplete());
     if (request.getWithCommands()) {
       add(

@@ -2,6 +2,7 @@ package parley.timelineservice.query;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -166,13 +167,18 @@ final class NoticeQuery {
                 : countUnchecked(group, all, Iterables.getLast(newest))));
 
     IndexRange page = all.within(request.getBehindIndex(), request.getUpToIndex());
-    firstShown(page.list(reads, key, CHECKED_MAX))
+    // Most groups are small, and so all their members have been read.
+    boolean isWhole = newest.size() < CHECKED_MAX;
+    List<IndexedEntry> onPage = shown.stream().filter(one -> page.contains(one.index())).toList();
+    (isWhole ? onPage.stream().findFirst() : firstShown(page.list(reads, key, CHECKED_MAX)))
         .ifPresent(
             member ->
                 summary
                     .setPageNewestIndex(member.index())
                     .setPageNewestTimeMs(member.entry().command().timeMs()));
-    firstShown(page.reversed().list(reads, key, CHECKED_MAX))
+    (isWhole
+            ? Streams.findLast(onPage.stream())
+            : firstShown(page.reversed().list(reads, key, CHECKED_MAX)))
         .ifPresent(member -> summary.setPageOldestIndex(member.index()));
     return summary.build();
   }

@@ -1,10 +1,12 @@
 package parley.timelineservice.query;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.PostingKind;
@@ -51,8 +53,7 @@ final class TalksQuery {
   /** The frontend's index. A newer message would move its talk beyond the first page. */
   private final long appliedIndex;
 
-  /** The talk with the newest command comes first. */
-  private final List<Seat> seats = new ArrayList<>();
+  private final List<Seat> seats;
 
   private int commandsRead;
   private boolean isIncomplete;
@@ -64,12 +65,22 @@ final class TalksQuery {
     community = reads.community();
     caller = community.users().id(request.getCaller());
     appliedIndex = Math.max(request.getAppliedIndex(), request.getUpToIndex());
-    List<Long> talks = asksForOne() ? List.of() : ownTalks(community.talks().of(caller));
-    List<List<Long>> newest = newest(talks, 1);
+    // An older talk can be unread, but not on the page.
+    long behind = request.getTalks().getWithoutUnread() ? request.getBehindIndex() : 0;
+    seats = asksForOne() ? List.of() : seats(ownTalks(community.talks().of(caller)), behind);
+  }
+
+  /** Returns the seats in those talks that have a command after an index, the newest first. */
+  private List<Seat> seats(List<Long> talks, long behindIndex) {
+    List<List<Long>> newest = newest(talks, behindIndex, 1);
+    List<Seat> found = new ArrayList<>();
     for (int i = 0; i < talks.size(); i++) {
-      seats.add(seat(talks.get(i), newest.get(i).isEmpty() ? 0 : newest.get(i).get(0)));
+      for (long lastIndex : newest.get(i)) {
+        found.add(seat(talks.get(i), lastIndex));
+      }
     }
-    seats.sort(Comparator.comparingLong(Seat::lastIndex).reversed());
+    found.sort(Comparator.comparingLong(Seat::lastIndex).reversed());
+    return found;
   }
 
   /**
@@ -119,7 +130,8 @@ final class TalksQuery {
     return ownTalks(candidates).stream()
         .filter(this::isNamed)
         .max(Comparator.naturalOrder())
-        .map(talk -> read(seat(talk, appliedIndex)))
+        .map(talk -> Iterables.getFirst(seats(List.of(talk), 0), seat(talk, 0)))
+        .map(seat -> describe(read(seat)))
         .stream()
         .toList();
   }
@@ -155,7 +167,7 @@ final class TalksQuery {
         page.pollLast();
       }
     }
-    return List.copyOf(page);
+    return page.stream().map(this::describe).toList();
   }
 
   /** Returns whether {@link #talks} stopped at its limit of work. */
@@ -181,46 +193,58 @@ final class TalksQuery {
 
   /** Reads the commands of a talk from the newest one on, as far as the answer needs them. */
   private Talk read(Seat seat) {
-    List<String> others = others(seat.talk());
-    Scope scope = Scope.talk(seat.talk());
     Talk.Builder talk =
-        Talk.newBuilder()
-            .setTalk(seat.talk())
-            .setReadIndex(Math.max(0, seat.readIndex()))
-            .addAllOthers(others)
-            .setReadOnly(!community.allowsTalk(request.getCaller(), others))
-            .addAllHidden(
-                others.stream().filter(other -> !visibility.mayRead(scope, other)).toList());
+        Talk.newBuilder().setTalk(seat.talk()).setReadIndex(Math.max(0, seat.readIndex()));
     long newsBehind = request.getTalks().getByNews() ? 0 : seat.readIndex();
-    List<Long> newest = newest(List.of(seat.talk()), LOOKED_AT_MAX).get(0);
-    for (long index : newest) {
-      if (talk.getNewsIndex() != 0 || talk.getNewestIndex() != 0 && index <= newsBehind) {
-        break;
+    LongPredicate isNeeded =
+        index -> talk.getNewsIndex() == 0 && (talk.getNewestIndex() == 0 || index > newsBehind);
+    // The last command usually decides, which saves a question to the posting index.
+    read(seat.lastIndex(), newsBehind, talk);
+    if (isNeeded.test(seat.lastIndex() - 1)) {
+      List<Long> newest = newest(List.of(seat.talk()), 0, LOOKED_AT_MAX).get(0);
+      for (long index : newest) {
+        if (index < seat.lastIndex() && isNeeded.test(index)) {
+          read(index, newsBehind, talk);
+        }
       }
-      commandsRead++;
-      for (TimelineReads.IndexedEntry found : reads.commands(new TreeSet<>(Set.of(index)))) {
-        if (found.entry().command() instanceof Command.TalkMessage message
-            && visibility.mayRead(index, found.entry())) {
-          talk.setNewestIndex(Math.max(talk.getNewestIndex(), index));
-          int author = community.users().idEver(message.author());
-          if (index > newsBehind && author != caller && !visibility.isMuted(author)) {
-            talk.setNewsIndex(index);
-          }
+      if (talk.getNewestIndex() == 0 && newest.size() == LOOKED_AT_MAX) {
+        talk.setNewestIndex(newest.get(0));
+      }
+    }
+    return talk.build();
+  }
+
+  private void read(long index, long newsBehind, Talk.Builder talk) {
+    commandsRead++;
+    for (TimelineReads.IndexedEntry found : reads.commands(new TreeSet<>(Set.of(index)))) {
+      if (found.entry().command() instanceof Command.TalkMessage message
+          && visibility.mayRead(index, found.entry())) {
+        talk.setNewestIndex(Math.max(talk.getNewestIndex(), index));
+        int author = community.users().idEver(message.author());
+        if (index > newsBehind && author != caller && !visibility.isMuted(author)) {
+          talk.setNewsIndex(index);
         }
       }
     }
-    if (talk.getNewestIndex() == 0 && newest.size() == LOOKED_AT_MAX) {
-      talk.setNewestIndex(newest.get(0));
-    }
-    return talk.build();
+  }
+
+  /** Adds the people of a talk, which neither its order nor the unread count needs. */
+  private Talk describe(Talk talk) {
+    List<String> others = others(talk.getTalk());
+    Scope scope = Scope.talk(talk.getTalk());
+    return talk.toBuilder()
+        .addAllOthers(others)
+        .setReadOnly(!community.allowsTalk(request.getCaller(), others))
+        .addAllHidden(others.stream().filter(other -> !visibility.mayRead(scope, other)).toList())
+        .build();
   }
 
   private List<String> others(long talk) {
     return community.talks().others(caller, talk).stream().map(community.users()::name).toList();
   }
 
-  private List<List<Long>> newest(List<Long> talks, int limit) {
+  private List<List<Long>> newest(List<Long> talks, long behindIndex, int limit) {
     long[] keys = talks.stream().mapToLong(PostingKind.TALK::key).toArray();
-    return reads.lists(new TimelineReads.Lists(keys, 0, appliedIndex, limit, false));
+    return reads.lists(new TimelineReads.Lists(keys, behindIndex, appliedIndex, limit, false));
   }
 }

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +41,7 @@ import parley.testing.Sampled;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.reads.TimelineReads;
 import parley.timelineservice.store.TestReplica;
-import parley.timelineservice.store.search.Machine;
+import parley.timelineservice.store.search.IdleMachine;
 import parley.timelineservice.store.search.SearchIndexer;
 
 /** Queries on real storage that begins with {@link GroupLog}. */
@@ -406,25 +405,5 @@ class GroupQueriesTest {
     assertThat(texts(history("dee").setGroup(0))).isEmpty();
     replica.commitProven(new Command.RemoveUser("ann"));
     replica.awaitNoFileHas("limited picnic");
-  }
-
-  /** Its clock advances by a second at each reading, so that the indexer commits soon. */
-  private static final class IdleMachine implements Machine {
-    private long seconds;
-
-    @Override
-    public long nanoTime() {
-      return TimeUnit.SECONDS.toNanos(seconds++);
-    }
-
-    @Override
-    public long freeBytes(Path any) {
-      return Long.MAX_VALUE;
-    }
-
-    @Override
-    public double idleProcessors() {
-      return 1;
-    }
   }
 }

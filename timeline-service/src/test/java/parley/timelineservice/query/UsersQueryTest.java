@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
 import parley.log.SearchQuery;
@@ -142,6 +143,19 @@ class UsersQueryTest {
         .endsWith("u0")
         .hasSize(users - 1)
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aSmallDirectoryRanksAuthorsAlikeWhetherTheNewestPostsFillThePageOrNot() {
+    IntStream.range(0, 6).forEach(i -> timeline.commit(new Command.CreateUser("u" + i)));
+    Stream.of("u4", "u1").forEach(author -> timeline.commit(post(author)));
+    IntStream.range(0, 150).forEach(i -> timeline.commit(post("u" + (2 + i % 2))));
+    var order = UsersRequest.Directory.newBuilder().setByActivity(true);
+
+    for (int size = 1; size <= 6; size++) {
+      assertThat(allPages(request(size).setDirectory(order)))
+          .containsExactly("u3", "u2", "u1", "u4", "u5", "u0");
+    }
   }
 
   private static Command post(String author) {

@@ -136,7 +136,7 @@ final class NotificationEndpoints {
   }
 
   static Response countUnread(AppRequest request, ListNotificationsRequest.Builder question) {
-    question.getRangeBuilder().setAfter(readIndex(request));
+    question.setWithoutDetails(true).getRangeBuilder().setAfter(readIndex(request));
     return Response.json(
         object("count", ForwardPage.first(distinct(source(request, question)), UNREAD_MAX).size()));
   }

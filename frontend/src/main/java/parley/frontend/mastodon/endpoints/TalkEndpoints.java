@@ -34,6 +34,7 @@ final class TalkEndpoints {
             ListTalksRequest.newBuilder()
                 .setUser(request.self())
                 .setRange(pageLinks.range())
+                .setWithoutUnread(true)
                 .build(),
             ListTalksResponse::getTalksList);
     // Apps open a conversation by its last message.

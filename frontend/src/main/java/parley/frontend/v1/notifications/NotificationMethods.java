@@ -3,8 +3,8 @@ package parley.frontend.v1.notifications;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,10 +122,11 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
     PostDetails details =
         pages.details(call, new Viewer(user, userId, true)).withUsers(request.getWithUsers());
     PostingPage page =
-        rules
-            .select(
-                userId, filter, filter.isGrouping() ? Math.min(size, NoticeGroup.PAGE_MAX) : size)
-            .with(details);
+        rules.select(
+            userId, filter, filter.isGrouping() ? Math.min(size, NoticeGroup.PAGE_MAX) : size);
+    if (!request.getWithoutDetails()) {
+      page.with(details);
+    }
     Lookup.Found first = call.ask(reader, page.firstQuestion(range));
     List<Posting> others = new ArrayList<>(postings(news.get()));
     announced
@@ -152,12 +153,18 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
             : call.begin(own, UnreadCount.read(account, draft.rules, draft.page.filter().known()));
     NotificationPage page = draft.page;
     Map<Long, Notification.Summary> summaries =
-        page.summaries(call, draft.reader, account.reply().getClearedIndex());
-    Map<Long, Post> posts = new HashMap<>();
-    draft
-        .details
-        .complete(call, PostingPage.posts(page.entries()))
-        .forEach(post -> posts.put(post.getIndex(), post));
+        request.getWithoutDetails()
+            ? page.keys()
+            : page.summaries(call, draft.reader, account.reply().getClearedIndex());
+    // Many reactions share a post.
+    Map<Long, Post> posts = new LinkedHashMap<>();
+    PostingPage.posts(page.entries()).forEach(post -> posts.put(post.getIndex(), post));
+    if (!request.getWithoutDetails()) {
+      draft
+          .details
+          .complete(call, List.copyOf(posts.values()))
+          .forEach(post -> posts.put(post.getIndex(), post));
+    }
     List<Notification> notifications =
         withoutHiddenNames(
             call,

@@ -41,10 +41,22 @@ record NotificationPage(
     return next > index + 1 && filter.lastAdmitted() > index;
   }
 
-  /** Reads the summaries of the groups, by the index of the entry that stands for each. Blocks. */
-  Map<Long, Summary> summaries(Call call, Reader reader, long clearedIndex) {
+  /** Returns summaries that have only their keys, by the index of the entry for each group. */
+  Map<Long, Summary> keys() {
+    Map<Long, Summary> keys = new HashMap<>();
+    byKey().forEach((key, one) -> keys.put(one.index(), Summary.newBuilder().setKey(key).build()));
+    return keys;
+  }
+
+  private Map<String, Posting> byKey() {
     Map<String, Posting> byKey = new HashMap<>();
     entries.forEach(one -> filter.group(one).ifPresent(group -> byKey.put(group.key(), one)));
+    return byKey;
+  }
+
+  /** Reads the summaries of the groups, by the index of the entry that stands for each. Blocks. */
+  Map<Long, Summary> summaries(Call call, Reader reader, long clearedIndex) {
+    Map<String, Posting> byKey = byKey();
     Map<Long, Summary> summaries = new HashMap<>();
     if (!byKey.isEmpty()) {
       Lookup lookup =

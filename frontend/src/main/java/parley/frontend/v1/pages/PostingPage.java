@@ -29,6 +29,9 @@ public final class PostingPage {
   /** This many posts of any length fit into one answer of a replica. */
   private static final int AT_ONCE = 100;
 
+  /** A full page only needs to know whether one more entry follows. */
+  private static final int LOOK_AHEAD = 8;
+
   /**
    * After this many answers, the page ends early. The next page continues there. A page of the
    * oldest entries has no token, so it never ends early.
@@ -92,6 +95,9 @@ public final class PostingPage {
 
   /** Entries that no list has, by index. */
   private final Map<Long, Posting> others = new HashMap<>();
+
+  /** The posts without details, by index. Many reactions share one. */
+  private final Map<Long, Post> plain = new HashMap<>();
 
   private Optional<PostDetails> details = Optional.empty();
   private Predicate<Posting> isShown = posting -> true;
@@ -196,6 +202,9 @@ public final class PostingPage {
   private Query<Lookup.Found> question(boolean isOpen) {
     // Many entries may be hidden, so each further answer is twice as long.
     limit = (int) Math.min(AT_ONCE, (size + 1L) << Math.min(answers, ANSWERS_MAX));
+    if (answers == 1 && postings.size() == size) {
+      limit = Math.min(limit, LOOK_AHEAD);
+    }
     Lookup lookup = new Lookup().part(behind, upTo, oldest, limit).openEnded(isOpen).withPosts();
     keys.forEach(lookup::list);
     if (isCount) {
@@ -279,7 +288,7 @@ public final class PostingPage {
     long at = command instanceof Command.OfPost about ? about.index() : index;
     return details.isPresent()
         ? Optional.ofNullable(details.get().posts().get(at))
-        : found.logged(at).map(PostMapping::encode);
+        : found.logged(at).map(post -> plain.computeIfAbsent(at, any -> PostMapping.encode(post)));
   }
 
   private Query<Slice<Posting>> end(long next) {

@@ -123,13 +123,16 @@ public record TalkMethods(TalkReader talks, Pages pages) {
             : HIDDEN.all(user.name());
     Supplier<Map<Long, Int64Value>> hidden = talks.begin(call, user, account, hiddenTalks);
     Query<Lookup.Found> question =
-        others.isEmpty() ? newest(stretch, size + 1) : new Lookup().talkWith(others);
+        others.isEmpty()
+            ? newest(stretch, size + 1).withoutUnread(request.getWithoutUnread())
+            : new Lookup().talkWith(others);
     Lookup.Found first = talks.begin(call, user, account, question).get();
     Reader reader = talks.reader(call, user, account.get());
     Listed found =
         others.isEmpty()
             ? listed(call, reader, stretch, size + 1, hidden.get(), first)
-            : talkWith(call, reader, first);
+            : talkWith(
+                first, request.getWithoutUnread() ? 0 : call.ask(reader, TalkNews.countUnread()));
     TalkReader.Shown shown =
         call.ask(reader, talks.show(user.name(), found.talks(), found.commands()));
     return page(found, shown.messages(), stretch, others.isEmpty() ? size : 1);
@@ -167,9 +170,9 @@ public record TalkMethods(TalkReader talks, Pages pages) {
       }
       if (listed.size() == count || found.reply().getTalksList().size() < limit) {
         return new Listed(
-            listed, commands, found.reply().getUnreadTalks(), found.reply().getTalksIncomplete());
+            listed, commands, first.reply().getUnreadTalks(), found.reply().getTalksIncomplete());
       }
-      found = call.ask(reader, newest(rest, AT_ONCE));
+      found = call.ask(reader, newest(rest, AT_ONCE).withoutUnread(true));
     }
   }
 
@@ -178,11 +181,10 @@ public record TalkMethods(TalkReader talks, Pages pages) {
   }
 
   /** Finds no talk by the name of a hidden person, who does not exist for the reader. */
-  private static Listed talkWith(Call call, Reader reader, Lookup.Found one) {
-    Lookup.Found all = call.ask(reader, new Lookup().unreadTalks());
+  private static Listed talkWith(Lookup.Found one, int unread) {
     List<parley.proto.store.Talk> seen =
         one.reply().getTalksList().stream().filter(talk -> talk.getHiddenList().isEmpty()).toList();
-    return new Listed(seen, one.commands(), all.reply().getUnreadTalks(), false);
+    return new Listed(seen, one.commands(), unread, false);
   }
 
   private static ListTalksResponse page(

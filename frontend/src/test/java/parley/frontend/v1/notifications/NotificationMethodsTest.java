@@ -86,6 +86,26 @@ class NotificationMethodsTest {
   }
 
   @Test
+  void withoutDetailsAPageHasTheSameEntriesAndAsksOnlyForThem() {
+    long post = store.reply("ann", "Who comes?", 0);
+    store.react("bob", Command.React.Kind.LIKE, post);
+    store.react("cy", Command.React.Kind.LIKE, post);
+    store.reply("bob", "I", post);
+    String wish = "grouped_kinds: LIKED with_users: true without_unread: true";
+    ListNotificationsResponse whole = list(wish);
+    int lookups = store.calls("Lookup");
+
+    ListNotificationsResponse bare = list(wish + " without_details: true");
+
+    assertThat(store.calls("Lookup") - lookups).isOne();
+    assertThat(told(bare)).isEqualTo(told(whole)).hasSize(2);
+    assertThat(bare.getUsersList()).isEmpty();
+    assertThat(bare.getNotifications(1).getSummary().getKey())
+        .isEqualTo(whole.getNotifications(1).getSummary().getKey())
+        .isNotEmpty();
+  }
+
+  @Test
   void theUnreadCountStopsAtAHundredAndGoesOnBehindMutedUsers() {
     long post = store.reply("ann", "Who comes?", 0);
     IntStream.range(0, 90).forEach(i -> store.reply("bob", "I", post));

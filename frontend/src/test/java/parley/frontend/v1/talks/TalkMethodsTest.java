@@ -59,6 +59,9 @@ class TalkMethodsTest {
     ListTalksResponse withBoth = bobsTalks("people: ['CAROL', 'alice']");
     assertThat(lastTexts(withBoth)).containsExactly("3");
     assertThat(withBoth.getUnreadTalks()).isEqualTo(2);
+    assertThat(bobsTalks("page_size: 2 without_unread: true"))
+        .isEqualTo(first.toBuilder().clearUnreadTalks().build());
+    assertThat(bobsTalks("range { after: %d }".formatted(second)).getUnreadTalks()).isEqualTo(2);
     assertThat(bobsTalks("people: 'zoe'").getTalksList()).isEmpty();
   }
 

@@ -110,7 +110,7 @@ async function loadTalks(number, reader) {
   let pageToken;
   do {
     const options = { patience: Infinity, isWanted: () => me() === reader };
-    const page = await call('GET', talksAddress() + query({ pageSize: PAGE, pageToken }), options);
+    const page = await call('GET', talksAddress() + query({ pageSize: PAGE, pageToken, withoutUnread: true }), options);
     page.talks.forEach(talk => talks.set(talk.id, talk));
     pageToken = page.nextPageToken;
   } while (pageToken && talks.size < number);
@@ -189,7 +189,7 @@ function listView(go, current) {
 
 /** Returns the reader's talk with exactly these people; nothing if there is none, or no answer. */
 async function talkWith(people) {
-  const answer = people.length > 0 && (await call('GET', talksAddress() + query({ people })).catch(() => {}));
+  const answer = people.length > 0 && (await call('GET', talksAddress() + query({ people, withoutUnread: true })).catch(() => {}));
   return answer?.talks?.[0];
 }
 

@@ -17,6 +17,7 @@ import { groupOf, isLineGone, lineElement } from './lines.js';
 /** @typedef {import('./lines.js').Line} Line */
 
 const REPLY_KINDS = ['REPLY', 'MENTION'];
+const PAGE = { pageSize: 50, withoutUnread: true };
 const ALL_KINDS = { knownKinds: KNOWN_KINDS, withAnnouncements: true };
 
 /**
@@ -29,7 +30,7 @@ const ALL_KINDS = { knownKinds: KNOWN_KINDS, withAnnouncements: true };
 async function markRepliesSeen(address, read, newest) {
   if (newest > read) {
     /** @type {{notifications?: Notice[], nextPageToken?: string}} */
-    const { notifications = [], nextPageToken } = await call('GET', address + query({ pageSize: 100, ...ALL_KINDS }));
+    const { notifications = [], nextPageToken } = await call('GET', address + query({ ...PAGE, pageSize: 100, ...ALL_KINDS }));
     const unread = notifications.filter(({ index }) => Number(index) > read);
     const seen =
       unread[unread.findLastIndex(({ kind, index }) => !REPLY_KINDS.includes(kind) || Number(index) > newest) + 1];
@@ -63,7 +64,7 @@ export function notificationsView({ show }) {
       },
       load: async (/** @type {{token?: string}} */ { token }) => {
         const kinds = show === 'replies' ? { kinds: REPLY_KINDS } : ALL_KINDS;
-        const page = await call('GET', address + query({ pageSize: 100, pageToken: token, ...kinds }), {
+        const page = await call('GET', address + query({ ...PAGE, pageToken: token, ...kinds }), {
           patience: Infinity,
         });
         /** @type {{notifications?: any[], nextPageToken?: string}} */
