@@ -122,8 +122,9 @@ class Tab {
         },
       },
       fetch(address, options) {
-        browser.requests.push(new Request(address, options));
-        return browser.requests.at(-1).response;
+        const request = new Request(address, options);
+        (request.url.pathname === '/livez' ? browser.probes : browser.requests).push(request);
+        return request.response;
       },
       queueMicrotask,
       MutationObserver: page.MutationObserver,
@@ -205,6 +206,8 @@ export class Browser {
   stored = { 'parley.session': '{"name":"ann","token":"secret"}', 'parley.hosts': JSON.stringify(HOSTS) };
   /** @type {Request[]} those that the test has not taken yet */
   requests = [];
+  /** @type {Request[]} the requests for `/livez`. Unless a test answers them, no call is hedged */
+  probes = [];
   draws = 0;
   /** Takes the errors that a page survives. Unless a test expects them, they fail it. @param {Error} error */
   onError = error => {

@@ -85,7 +85,7 @@ async function missFile(browser, hostAnswers) {
     outcome = 'reloaded';
   };
   await tab.fire('error', { target: tab.window.document.createElement('script') });
-  const probe = browser.requests.pop();
+  const probe = browser.probes.pop();
   await (hostAnswers ? probe?.answer({}) : probe.fail());
   await browser.advance(5_000);
   return outcome ?? tab.window.document.querySelector('main').textContent;

@@ -11,6 +11,7 @@ import parley.acceptance.cluster.LocalCluster;
 /** The failover rules of the web UI's {@code transport/hosts.js}, for one tab. Thread-safe. */
 final class HostOrder {
   static final int ANSWER_S = 8;
+  static final int LATE_MS = 1_000;
 
   private final List<Integer> hosts = new ArrayList<>();
   private final Random random;
@@ -26,6 +27,10 @@ final class HostOrder {
 
   synchronized int current() {
     return hosts.get(0);
+  }
+
+  synchronized int other(int host) {
+    return hosts.get(host == current() ? 1 : 0);
   }
 
   /** Switches to the next host, unless another call has done so already. */

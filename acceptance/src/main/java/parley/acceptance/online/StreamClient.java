@@ -97,7 +97,7 @@ abstract class StreamClient implements Connection.Listener {
     deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
   }
 
-  final void checkTimeout(long nowNanos) {
+  void checkTimeout(long nowNanos) {
     if (connection != null && nowNanos - deadlineNanos > 0) {
       onTimeout();
     }

@@ -3,6 +3,7 @@ package parley.acceptance.online;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import parley.acceptance.cluster.LocalCluster;
 
 /**
@@ -16,7 +17,8 @@ import parley.acceptance.cluster.LocalCluster;
 final class Tab extends StreamClient {
   private static final int BUSY_ANSWER_S = 60;
   private static final int SILENCE_S = 15;
-  private static final String HEARTBEAT = ":\n";
+  private static final int LATE_OPENING_MS = 2_000;
+  private static final String HEARTBEAT = ": heartbeat ";
   private static final String RETRY = "retry: ";
   private static final String ID = "id: ";
   private static final String EVENTS =
@@ -42,7 +44,7 @@ final class Tab extends StreamClient {
     R1_3,
     /** Obeys {@code retry}. */
     R1_4,
-    /** Also keeps its inbox. */
+    /** Also keeps its inbox, and checks a host that is late. */
     CURRENT
   }
 
@@ -53,6 +55,14 @@ final class Tab extends StreamClient {
   private int timeouts;
   private boolean isInPreflight;
   private boolean isAnswered;
+
+  /** The silence after which the host is checked; 0 for never. */
+  private int lateMs;
+
+  private long silentSinceNanos;
+
+  /** The latest check of this attempt; null if it has had none. */
+  private HostCheck check;
 
   Tab(int number, Login login, Dialer dialer, DeliveryLog log, Totals totals, Release release) {
     super(number, login, dialer, log, totals);
@@ -69,7 +79,38 @@ final class Tab extends StreamClient {
   void onAttempt() {
     unread = "";
     isAnswered = false;
-    setTimeout(isInCrowd() || timeouts >= 2 ? BUSY_ANSWER_S : HostOrder.ANSWER_S);
+    boolean isPatient = isInCrowd() || timeouts >= 2;
+    setTimeout(isPatient ? BUSY_ANSWER_S : HostOrder.ANSWER_S);
+    lateMs = isPatient || release != Release.CURRENT ? 0 : LATE_OPENING_MS;
+    noteLife();
+    check = null;
+  }
+
+  private void noteLife() {
+    silentSinceNanos = System.nanoTime();
+    if (check != null) {
+      check.noteLife();
+    }
+  }
+
+  @Override
+  void checkTimeout(long nowNanos) {
+    super.checkTimeout(nowNanos);
+    if (lateMs > 0
+        && connection != null
+        && nowNanos - silentSinceNanos > TimeUnit.MILLISECONDS.toNanos(lateMs)
+        && (check == null || isAnswered && check.isDone())
+        && !dialer.frontends().shareAddress()) {
+      silentSinceNanos = nowNanos;
+      check = new HostCheck(dialer, number, host(), this::onGone);
+    }
+  }
+
+  private void onGone() {
+    if (connection != null) {
+      retryMs = 0;
+      onTimeout();
+    }
   }
 
   @Override
@@ -96,11 +137,14 @@ final class Tab extends StreamClient {
     if (isInPreflight) {
       headers.put("accept", "*/*");
       headers.put("access-control-request-method", "GET");
-      headers.put("access-control-request-headers", "authorization,parley-features");
+      headers.put("access-control-request-headers", "authorization,parley-features,parley-heartbeat");
     } else {
       headers.put("accept", "text/event-stream");
       headers.put("authorization", "Bearer " + login.token());
       headers.put("parley-features", "groups");
+      if (release == Release.CURRENT) {
+        headers.put("parley-heartbeat", "frequent");
+      }
     }
     connection.send(
         isInPreflight ? "OPTIONS" : "GET",
@@ -114,6 +158,7 @@ final class Tab extends StreamClient {
 
   @Override
   public void onStatus(int status) {
+    noteLife();
     if (status / 100 != 2) {
       connection.close("status " + status);
       if (status == HttpURLConnection.HTTP_BAD_REQUEST) {
@@ -121,6 +166,7 @@ final class Tab extends StreamClient {
       }
     } else if (!isInPreflight) {
       isAnswered = true;
+      lateMs = 0;
       setTimeout(SILENCE_S);
     }
   }
@@ -141,16 +187,21 @@ final class Tab extends StreamClient {
       return;
     }
     setTimeout(SILENCE_S);
+    noteLife();
     String text = unread.isEmpty() ? data : unread + data;
     int start = 0;
-    for (int end = text.indexOf("\n\n");
-        end >= 0 && connection != null;
-        end = text.indexOf("\n\n", start)) {
-      while (text.startsWith(HEARTBEAT, start)) {
-        start += HEARTBEAT.length();
+    while (connection != null) {
+      boolean isComment = text.startsWith(":", start) || text.startsWith("\n", start);
+      int end = text.indexOf(isComment ? "\n" : "\n\n", start);
+      if (end < 0) {
+        break;
+      } else if (!isComment) {
+        onEvent(text.substring(start, end + 2));
+      } else if (text.startsWith(HEARTBEAT, start)) {
+        int twiceMs = 2 * Integer.parseInt(text, start + HEARTBEAT.length(), end, 10);
+        lateMs = twiceMs < 1_000 * SILENCE_S ? twiceMs : 0;
       }
-      onEvent(text.substring(start, end + 2));
-      start = end + 2;
+      start = end + (isComment ? 1 : 2);
     }
     unread = text.substring(start);
   }

@@ -421,6 +421,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
       become(State.STREAMING);
       setAwaited(response.framing() == Framing.FILE);
       live = new LiveAnswer(context, response.framing(), this::finish);
+      if (response.framing() == Framing.EVENTS
+          && head.headers().contains("parley-heartbeat", "frequent", true)) {
+        live.beatOften(() -> !web.hasCrowd(), this::isStuck);
+      }
       response.live().accept(live);
       context.flush(); // after the first event, so that both share a packet
     } else {
@@ -563,11 +567,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
    * waits for this host gets a heartbeat.
    */
   private void onIdle() {
-    boolean isStuck =
-        http2 == null
-            ? context.channel().unsafe().outboundBuffer().totalPendingWriteBytes() > 0
-            : http2.hasUnsentBytes();
-    boolean isHostsTurn = state.isAnswering() && !isStuck;
+    boolean isHostsTurn = state.isAnswering() && !isStuck();
     idleTimes = isHostsTurn ? 0 : idleTimes + 1;
     if (idleTimes >= IDLE_TIMES_MAX || state == State.LINGERING && !isTalking) {
       context.close();
@@ -577,6 +577,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
     // Close only once the client is silent. Many clients read no answer before they have sent a
     // whole file.
     isTalking = false;
+  }
+
+  private boolean isStuck() {
+    return http2 == null
+        ? context.channel().unsafe().outboundBuffer().totalPendingWriteBytes() > 0
+        : http2.hasUnsentBytes();
   }
 
   @Override

@@ -8,19 +8,39 @@ import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
  * Sends an endless answer as fast as its client reads, until it is closed. On the connection's
  * thread only.
+ *
+ * <p>An event stream can ask for frequent heartbeats. Each one announces the interval until the
+ * next, so a client never expects more than it gets. Example ({@code StreamQueueTest}):
+ *
+ * <ol>
+ *   <li>The frontend has 900 streams. Each gets {@code : heartbeat 1000} once a second.
+ *   <li>It has 1,001. Each gets {@code : heartbeat 10000} once, and its timer ends. A new stream
+ *       gets neither.
+ *   <li>It has 900 again. Frequent heartbeats resume with each stream's next event.
+ * </ol>
  */
 final class LiveAnswer implements Response.Outlet {
+  private static final int FREQUENT_MS = 1_000;
+
   private final ChannelHandlerContext context;
   private final Framing framing;
   private final Consumer<Object> finisher;
   private boolean closed;
   private boolean isFlushDue;
+
+  /** Whether frequent heartbeats are wanted and affordable. */
+  private BooleanSupplier mayBeatOften = () -> false;
+
+  private BooleanSupplier isStuck = () -> false;
+  private boolean isBeatingOften;
 
   /** Runs when the client can take more. */
   private Runnable next = () -> {};
@@ -66,6 +86,51 @@ final class LiveAnswer implements Response.Outlet {
 
   @Override
   public void add(String text) {
+    write(text);
+    maybeBeatOften();
+  }
+
+  /**
+   * Sends frequent heartbeats after the first event, whenever they are affordable. For event streams only.
+   *
+   * @param hasUnsentBytes whether the client has yet to take earlier bytes
+   */
+  void beatOften(BooleanSupplier isAffordable, BooleanSupplier hasUnsentBytes) {
+    mayBeatOften = isAffordable;
+    isStuck = hasUnsentBytes;
+  }
+
+  private void maybeBeatOften() {
+    if (!isBeatingOften && mayBeatOften.getAsBoolean()) {
+      isBeatingOften = true;
+      announce(FREQUENT_MS);
+      scheduleBeat();
+    }
+  }
+
+  private void scheduleBeat() {
+    var unused = context.executor().schedule(this::beat, FREQUENT_MS, TimeUnit.MILLISECONDS);
+  }
+
+  private void beat() {
+    if (closed || !context.channel().isOpen()) {
+      return;
+    }
+    // Further bytes would pile up, and hide a stuck client from the idle timer.
+    if (!isStuck.getAsBoolean()) {
+      isBeatingOften = mayBeatOften.getAsBoolean();
+      announce(isBeatingOften ? FREQUENT_MS : 1_000 * HttpConnection.IDLE_S);
+    }
+    if (isBeatingOften) {
+      scheduleBeat();
+    }
+  }
+
+  private void announce(int intervalMs) {
+    write(": heartbeat " + intervalMs + "\n");
+  }
+
+  private void write(String text) {
     if (!closed && !text.isEmpty()) {
       byte[] bytes = escapeLineBreaks(text).getBytes(StandardCharsets.UTF_8);
       context.write(framing.text(context.alloc().ioBuffer(bytes.length).writeBytes(bytes)));
@@ -125,6 +190,7 @@ final class LiveAnswer implements Response.Outlet {
   void sendHeartbeat() {
     if (!closed) {
       context.writeAndFlush(framing.heartbeat());
+      maybeBeatOften();
     }
   }
 

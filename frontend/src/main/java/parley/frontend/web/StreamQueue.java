@@ -3,6 +3,7 @@ package parley.frontend.web;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import parley.frontend.loop.Congestion;
 
@@ -20,9 +21,13 @@ import parley.frontend.loop.Congestion;
  * </ol>
  */
 final class StreamQueue {
+  /** More streams than these get no frequent heartbeats, which would cost too much. */
+  static final int FEW_STREAMS_MAX = 1_000;
+
   private static final Pattern CURSOR = Pattern.compile("cursor=[^&]");
 
   private final StreamAdmission admission = new StreamAdmission();
+  private final AtomicInteger streams = new AtomicInteger();
   private final Router.Handler handler;
   private final Congestion congestion;
 
@@ -33,6 +38,8 @@ final class StreamQueue {
   }
 
   CompletionStage<Response> answer(Request request, boolean isServing) {
+    streams.incrementAndGet();
+    var unused = request.ended().thenRun(streams::decrementAndGet);
     CompletableFuture<Response> actual = new CompletableFuture<>();
     admission.admit(
         request.authorization(),
@@ -47,6 +54,11 @@ final class StreamQueue {
         ? CompletableFuture.completedStage(
             Response.live("text/event-stream", client -> begin(client, actual)))
         : actual;
+  }
+
+  /** Returns whether many streams are open, or a crowd is arriving. */
+  boolean hasCrowd() {
+    return streams.get() > FEW_STREAMS_MAX || congestion.isBehind();
   }
 
   /** To a client without a cursor, status 200 means that the stream has begun. */

@@ -324,6 +324,10 @@ public final class Web implements AutoCloseable {
     return streams.answer(request, serving);
   }
 
+  boolean hasCrowd() {
+    return streams.hasCrowd();
+  }
+
   Channel parley(HttpRequestCalls calls) {
     return ClientInterceptors.intercept(services.channel(), calls);
   }

@@ -15,11 +15,13 @@ import java.io.InputStreamReader;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,8 +35,11 @@ import parley.frontend.fake.StreamedBody;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
 
-/** What a client gets whose live stream must wait behind a crowd. */
+/** What a client gets whose live stream must wait behind a crowd, and its heartbeats. */
 class StreamQueueTest {
+  private static final String FREQUENT = ": heartbeat 1000";
+  private static final String RARE = ": heartbeat 10000";
+
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final FakeStore store = cluster.store();
   private final Browser http = cluster.browser(1);
@@ -86,6 +91,50 @@ class StreamQueueTest {
 
     assertThat(lines(open(resumed, ann)).filter(line -> line.matches("(retry|event):.*")).limit(3))
         .containsExactly("retry: 2000", "event: cursor", "event: post");
+  }
+
+  @Test
+  void onlyAStreamThatAsksGetsAHeartbeatEachSecond() {
+    EmbeddedChannel asking = openTab("frequent");
+    EmbeddedChannel other = openTab("");
+
+    assertThat(heartbeats(asking, 0)).containsExactly(FREQUENT);
+    assertThat(heartbeats(asking, 20)).hasSize(20).containsOnly(FREQUENT);
+    assertThat(heartbeats(other, 0)).isEmpty();
+  }
+
+  @Test
+  void heartbeatsGoOnWithoutAPrimary() {
+    EmbeddedChannel tab = openTab("frequent");
+    store.cutOff(1);
+    store.dethrone();
+
+    assertThat(heartbeats(tab, 5)).hasSize(6).containsOnly(FREQUENT);
+  }
+
+  @Test
+  void anArrivingCrowdSuspendsFrequentHeartbeats() {
+    EmbeddedChannel tab = openTab("frequent");
+    queueCrowd();
+
+    assertThat(heartbeats(tab, 2)).containsExactly(FREQUENT, RARE);
+    assertThat(heartbeats(tab, 30)).isNotEmpty().containsOnly(FREQUENT);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theIntervalFollowsTheNumberOfStreamsAndEachChangeIsAnnounced() {
+    openStreams(StreamQueue.FEW_STREAMS_MAX - 1);
+    Simulation.advance(Duration.ofSeconds(5));
+    EmbeddedChannel last = openTab("frequent");
+    assertThat(heartbeats(last, 2)).hasSize(3).containsOnly(FREQUENT);
+
+    EmbeddedChannel oneTooMany = openTab("frequent");
+    assertThat(heartbeats(last, 12)).containsExactly(RARE);
+    assertThat(heartbeats(oneTooMany, 0)).isEmpty();
+
+    oneTooMany.close().syncUninterruptibly();
+    assertThat(heartbeats(last, 12)).hasSizeGreaterThan(2).containsOnly(FREQUENT);
   }
 
   @Test
@@ -182,6 +231,23 @@ class StreamQueueTest {
     assertThat(lines(open(resumed + "&withMessages", ann)))
         .hasSizeLessThan(10)
         .noneMatch(line -> line.contains("too late"));
+  }
+
+  private EmbeddedChannel openTab(String heartbeat) {
+    EmbeddedChannel tab = new MemoryConnection(cluster.frontend(1)).client();
+    var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, resumed);
+    request.headers().set("authorization", "Bearer " + ann).set("parley-heartbeat", heartbeat);
+    tab.writeOutbound(request);
+    Simulation.runUntil(() -> !tab.inboundMessages().isEmpty());
+    return tab;
+  }
+
+  /** Lets time pass, and takes the announcements that have arrived since the last call. */
+  private static List<String> heartbeats(EmbeddedChannel tab, int seconds) {
+    Simulation.advance(Duration.ofSeconds(seconds));
+    String body = body(tab);
+    tab.releaseInbound();
+    return body.lines().filter(line -> line.startsWith(": heartbeat")).toList();
   }
 
   private static String body(EmbeddedChannel client) {

@@ -1,13 +1,33 @@
 /**
  * Calls the cluster, at any host that answers. Every call of the interface may be repeated, at any host.
  *
+ * A late read, or a late write with a key, is *hedged*: it also goes to another host, and the first answer wins. Other
+ * writes are not, because the loser could arrive later and undo the next write. That includes those with a `requestId`
+ * in their body: the cluster forgets the id of a list or a filter when that is deleted.
+ *
  * Requests keep the default `credentials`, although the API reads no cookie: "omit" would open a second connection.
  */
 import { tell } from '../base/events.js';
 import { changed } from '../base/follow.js';
 import { explain } from '../i18n/errors.js';
 import { t } from '../i18n/translate.js';
-import { ANSWER_MS, hostInUse, learnHosts, leaveHost, noteAnswer, pause, SILENCE_MS } from './hosts.js';
+import {
+  ANSWER_MS,
+  checkHost,
+  hostCount,
+  hostInUse,
+  LATE_MS,
+  learnHosts,
+  leaveHost,
+  lifeOf,
+  noteAnswer,
+  noteFailures,
+  noteLife,
+  onGone,
+  pause,
+  SILENCE_MS,
+  useHost,
+} from './hosts.js';
 import { hasEnded, isExposed, token } from './session.js';
 
 /**
@@ -21,12 +41,21 @@ import { hasEnded, isExposed, token } from './session.js';
  *   refusal, and does not mean that a host is busy
  * @property {boolean} [inBackground] whether the page sends this write by itself, so that nobody waits for it
  * @property {() => boolean} [isWanted] asked before each attempt. If it returns false, the call ends with an error
+ * @property {(base: string) => void} [onAnswer] learns which host has answered
  * @property {(response: any, keepAlive: () => void) => Promise<any>} [read] reads a response that is not JSON. It
  *   may take any time while it keeps calling `keepAlive`
  */
 
+/** An attempt that can be aborted. It is no longer late once its response has begun. @typedef {AbortController & {hasBegun?: boolean}} Attempt */
+
 /** The fields of requests that give access to an account or the community, as in `Secrets.java`. */
 const SECRET_FIELD = /^(password|oldPassword|newPassword|ticket|passkey|secret|code|invitation)$/;
+
+/** A tab may hedge five calls in a row, and then one for every ten answers. So hedges cannot feed an overload. */
+const HEDGE_COST = 10;
+const BUDGET_MAX = 5 * HEDGE_COST;
+/** For so long after a host has said that it is busy, the tab hedges nothing. */
+const BUSY_MS = 10_000;
 
 /** The member's own writes: how many are on their way, and the {@link tick} at which the last one ended. */
 export const writes = { running: 0, ended: 0 };
@@ -38,6 +67,8 @@ const reads = new Map();
 /** @type {WeakMap<object, number>} */
 const moments = new WeakMap();
 let clock = 0;
+let budget = BUDGET_MAX;
+let busyUntil = 0;
 
 /** Returns a number that is greater than all earlier ones. It orders what this tab learns, whatever the clocks say. */
 export const tick = () => ++clock;
@@ -106,63 +137,144 @@ export const withSession = more => ({
   ...more,
 });
 
-/** Returns a signal that aborts a download once `keepAlive` has not been called for a while. */
-function idleTimeout() {
-  const controller = new AbortController();
+/**
+ * Makes one attempt.
+ *
+ * @param {string} base
+ * @param {string} method
+ * @param {string} address
+ * @param {Options} options
+ * @param {Attempt} controller
+ */
+async function attemptAt(base, method, address, { body, key, bearer, read }, controller = new AbortController()) {
   let timer = 0;
   const keepAlive = () => {
     clearTimeout(timer);
-    timer = setTimeout(() => controller.abort(), SILENCE_MS);
+    timer = setTimeout(() => controller.abort(), read ? SILENCE_MS : ANSWER_MS);
   };
   keepAlive();
-  return { signal: controller.signal, keepAlive };
-}
-
-/** Makes one attempt. @param {string} base @param {string} method @param {string} address @param {Options} options */
-async function attemptAt(base, method, address, { body, key, bearer, read }) {
-  const idle = read && idleTimeout();
-  const response = await fetch(base + address, {
-    method,
-    headers: withSession({
-      ...(body && { 'Content-Type': 'application/json' }),
-      ...(bearer && { Authorization: `Bearer ${bearer}` }),
-      ...(key && { 'Idempotency-Key': key }),
-    }),
-    body: body && JSON.stringify(body),
-    // With 'no-store', Chrome repeats the CORS preflight for each call. The responses forbid caching anyway.
-    cache: base === location.origin || read ? 'no-store' : 'default',
-    signal: idle?.signal ?? AbortSignal.timeout(ANSWER_MS),
-  });
-  if (!response.ok) {
-    throw await Refused.of(response);
+  try {
+    const response = await fetch(base + address, {
+      method,
+      headers: withSession({
+        ...(body && { 'Content-Type': 'application/json' }),
+        ...(bearer && { Authorization: `Bearer ${bearer}` }),
+        ...(key && { 'Idempotency-Key': key }),
+      }),
+      body: body && JSON.stringify(body),
+      // With 'no-store', Chrome repeats the CORS preflight for each call. The responses forbid caching anyway.
+      cache: base === location.origin || read ? 'no-store' : 'default',
+      signal: controller.signal,
+    });
+    controller.hasBegun = true;
+    noteLife(base);
+    if (!response.ok) {
+      throw await Refused.of(response);
+    }
+    return await (read ? read(response, keepAlive) : response.json());
+  } finally {
+    clearTimeout(timer);
   }
-  return idle ? read(response, idle.keepAlive) : response.json();
 }
 
-/** Returns whether every host would refuse likewise. @param {Refused} refused @param {Options} options */
-const isFinal = ({ status, needsNewerHost }, { limited }) =>
-  (status !== 429 || limited) && (status < 500 || status === 501) && !needsNewerHost;
+/** Returns whether every host would refuse likewise. @param {unknown} error @param {Options} options */
+const isFinal = (error, { limited }) =>
+  error instanceof Refused &&
+  (error.status !== 429 || Boolean(limited)) &&
+  (error.status < 500 || error.status === 501) &&
+  !error.needsNewerHost;
+
+/**
+ * Makes an attempt, and hedges it if it is late. Ends with the first answer or final refusal, or when both have failed.
+ *
+ * @param {string} base
+ * @param {(base: string, controller: Attempt) => Promise<any>} attempt
+ * @param {() => boolean} startHedge returns whether the hedge may be sent
+ * @param {Options} options
+ */
+function hedged(base, attempt, startHedge, options) {
+  /** @type {Attempt} */
+  const first = new AbortController();
+  const second = new AbortController();
+  const stopListening = onGone(base, () => first.abort());
+  let timer = 0;
+  return new Promise((resolve, reject) => {
+    let running = 0;
+    /** @param {string} host @param {Attempt} controller */
+    const run = (host, controller) => {
+      running++;
+      attempt(host, controller).then(resolve, error => (--running === 0 || isFinal(error, options)) && reject(error));
+    };
+    run(base, first);
+    timer = setTimeout(async () => {
+      if (!first.hasBegun && budget >= HEDGE_COST && Date.now() >= busyUntil) {
+        budget -= HEDGE_COST;
+        const other = await checkHost(base);
+        if (other && !first.hasBegun && !first.signal.aborted && startHedge()) {
+          run(other, second);
+        }
+      }
+    }, LATE_MS);
+  }).finally(() => {
+    clearTimeout(timer);
+    stopListening();
+    first.abort();
+    second.abort();
+  });
+}
 
 /** Tries one host after the other. @param {string} method @param {string} address @param {Options} options */
 async function send(method, address, options) {
-  const { patience = 30_000, proving, isWanted = () => true } = options;
+  const { patience = 30_000, proving, key, read, isWanted = () => true } = options;
   const end = Date.now() + patience;
+  let sent = 0;
+  let mayHedge = true;
   let mayHaveWorked = false;
-  for (let attempt = 0; ; attempt++) {
+  let skipped = 0; // hosts that this call passes over, although the tab stays
+
+  /** @param {string} base @param {Attempt} [controller] */
+  async function attempt(base, controller) {
+    const early = sent++ === 0 && prefetch?.token === token() && prefetch?.bodies.get(address);
+    const json = early && (await early);
+    try {
+      const answer = json ? JSON.parse(json) : await attemptAt(base, method, address, options, controller);
+      options.onAnswer?.(base);
+      return answer;
+    } catch (error) {
+      if (error instanceof Refused && !isFinal(error, options) && !error.needsNewerHost) {
+        mayHedge = false;
+        busyUntil = Date.now() + BUSY_MS;
+        mayHaveWorked ||= method !== 'GET' && error.reason === 'TIMED_OUT';
+      }
+      throw error;
+    }
+  }
+
+  for (let round = 0; ; round++) {
     if (!isWanted()) {
       throw new Error('The call is no longer wanted.');
     }
-    const base = hostInUse();
+    const base = hostInUse(skipped);
     const used = token();
+    const began = Date.now();
+    const isAlive = lifeOf(base);
+    const startHedge = () => {
+      const may = mayHedge && isWanted() && token() === used;
+      mayHedge = false;
+      return may;
+    };
     try {
-      const early = attempt === 0 && prefetch?.token === used && prefetch?.bodies.get(address);
-      const json = early && (await early);
-      const answer = json ? JSON.parse(json) : await attemptAt(base, method, address, options);
+      const isHedgeable = mayHedge && !read && (method === 'GET' || key);
+      const answer = await (isHedgeable ? hedged(base, attempt, startHedge, options) : attempt(base));
+      budget = Math.min(BUDGET_MAX, budget + 1);
+      if (skipped && Date.now() - began < LATE_MS) {
+        useHost(base); // neither the link nor the cluster is slow, so the tab's host is cut off from the others
+      }
       noteAnswer();
       return answer;
     } catch (error) {
       if (error instanceof Refused && isFinal(error, options)) {
-        error.unsure = attempt > 0;
+        error.unsure = sent > 1;
         if (error.status === 401 && !proving && (await hasEnded(used))) {
           tell('unproven');
         } else if (error.status === 403) {
@@ -170,9 +282,13 @@ async function send(method, address, options) {
         }
         throw error;
       }
-      mayHaveWorked ||= method !== 'GET' && error instanceof Refused && error.reason === 'TIMED_OUT';
     }
-    leaveHost(base);
+    if (skipped || (base === hostInUse() && Date.now() - began >= LATE_MS && isAlive())) {
+      skipped = (skipped + 1) % hostCount();
+      noteFailures(round + 1);
+    } else {
+      leaveHost(base);
+    }
     if (Date.now() > end) {
       throw new Error(
         mayHaveWorked
@@ -180,7 +296,7 @@ async function send(method, address, options) {
           : t('Can’t reach Parley right now. Please try again.'),
       );
     }
-    await pause(attempt);
+    await pause(round);
   }
 }
 
@@ -231,7 +347,7 @@ async function write(method, address, options) {
  */
 export async function call(method, address, options = {}) {
   refuseExposedSecrets(address, options.body, options.bearer);
-  const isPlain = !(options.read || options.bearer || options.isWanted);
+  const isPlain = !(options.read || options.bearer || options.isWanted || options.onAnswer);
   return method !== 'GET'
     ? write(method, address, options)
     : (isPlain ? share : send.bind(null, method))(address, options);

@@ -16,6 +16,8 @@ const LINE_END = /\r\n|\r|\n/;
 export class EventStreamParser {
   /** The delay that the host has set for a reconnection; 0 if it has set none. */
   retryMs = 0;
+  /** The interval of heartbeats that the host has announced last; 0 if it has announced none. */
+  heartbeatMs = 0;
   #unfinishedLine = '';
   #endedWithReturn = false;
   #id = '';
@@ -62,6 +64,8 @@ export class EventStreamParser {
       this.#id = value;
     } else if (name === 'retry' && /^\d+$/.test(value)) {
       this.retryMs = Number(value);
+    } else if (name === '' && /^heartbeat \d+$/.test(value)) {
+      this.heartbeatMs = Number(value.split(' ')[1]);
     }
   }
 }

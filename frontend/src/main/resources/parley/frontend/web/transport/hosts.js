@@ -12,12 +12,23 @@ import { isExposed } from './session.js';
 export const ANSWER_MS = 8_000;
 /** So does one that pauses a download or a stream for this long. */
 export const SILENCE_MS = 15_000;
+/** An answer is late after this time. */
+export const LATE_MS = 1_000;
 
 /** @type {string[]} the origins of frontends. The first one is in use */
 let bases = [...new Set([location.origin, ...(recall('hosts') ?? []).filter(mayFailOverTo)])];
 /** The number of hosts. They may share one address, and then the browser chooses among them. */
 let hosts = bases.length;
 let failures = 0; // since the last answer of a host
+/** @type {Map<string, number>} by host: how often something has arrived from it */
+const arrivals = new Map();
+/** @type {Map<string, Promise<string | undefined>>} by host: the running {@link checkHost} */
+const checks = new Map();
+/** @type {Set<(base: string) => void>} */
+const goneListeners = new Set();
+
+/** The running uploads. They can fill the link, so that a healthy host seems silent. */
+export const uploads = { running: 0 };
 
 /** @typedef {'connecting' | 'connected' | 'live' | 'reconnecting' | 'cut'} State live while a stream works; cut if no host answers */
 
@@ -55,7 +66,8 @@ function mayFailOverTo(base) {
   return isProtected || isExposed() || document.documentElement.dataset.takesPlaintext !== 'false';
 }
 
-export const hostInUse = () => bases[0];
+/** Returns the host in use, or the one so many places after it. */
+export const hostInUse = (skipped = 0) => bases[skipped % bases.length];
 
 /** @param {string} base */
 export function useHost(base) {
@@ -66,9 +78,101 @@ export function useHost(base) {
 export function leaveHost(base) {
   if (base === bases[0]) {
     bases = [...bases.slice(1), base];
-    failures++;
-    setConnection(failures < hosts && navigator.onLine ? 'reconnecting' : 'cut');
+    noteFailures(++failures);
   }
+}
+
+/** Shows that so many attempts in a row have failed. @param {number} count */
+export const noteFailures = count => setConnection(count < hosts && navigator.onLine ? 'reconnecting' : 'cut');
+
+/** Notes that something has arrived from a host. @param {string} base */
+export const noteLife = base => arrivals.set(base, (arrivals.get(base) ?? 0) + 1);
+
+/** Returns a test for whether a host has shown a sign of life since now, or has an excuse. @param {string} base */
+export function lifeOf(base) {
+  const before = arrivals.get(base);
+  const isExcused = uploads.running > 0;
+  return () => isExcused || arrivals.get(base) !== before;
+}
+
+/**
+ * Calls `act` whenever {@link checkHost} finds this host gone. Returns a function that ends this.
+ *
+ * @param {string} base
+ * @param {() => void} act
+ */
+export function onGone(base, act) {
+  const listener = (/** @type {string} */ gone) => gone === base && act();
+  goneListeners.add(listener);
+  return () => goneListeners.delete(listener);
+}
+
+/** Resolves with the host if its frontend runs, with or without a primary. @param {string} base @param {AbortSignal} signal */
+async function probe(base, signal) {
+  const response = await fetch(`${base}/livez`, { cache: 'no-store', signal });
+  await response.text(); // frees the connection
+  if (response.status >= 500) {
+    throw new Error('A proxy cannot reach the host.');
+  }
+  noteLife(base);
+  return base;
+}
+
+/**
+ * Leaves a host that stays silent although another one has answered.
+ *
+ * @param {string} base
+ * @param {Promise<string | undefined>} answering
+ */
+async function leaveIfSilent(base, answering) {
+  const isAlive = lifeOf(base);
+  const began = Date.now();
+  const other = await answering;
+  if (!other) {
+    return;
+  }
+  const graceMs = Math.max(LATE_MS, 2 * (Date.now() - began)); // a slow link delays all hosts
+  const due = Date.now() + graceMs;
+  await new Promise(resolve => setTimeout(resolve, graceMs));
+  // The timers of a tab that was frozen can fire before it reads what has arrived meanwhile.
+  const wasFrozen = Date.now() - due > LATE_MS / 2;
+  if (!isAlive() && !wasFrozen) {
+    if (base === bases[0]) {
+      bases = [...new Set([other, ...bases.slice(1), base])];
+    }
+    for (const listener of goneListeners) {
+      listener(base);
+    }
+  }
+}
+
+/**
+ * Finds out whether a late host is gone, or the link or the cluster is slow. Resolves with another host as soon as one
+ * answers, or with nothing. Example (`net.test.js`):
+ *
+ * 1. Host 1 is late, so the tab requests `/livez` from hosts 1, 2 and 3. One address may lead to the same machine.
+ * 2. Host 3 answers after 0.1 s. So the link works.
+ * 3. After another second, nothing at all has arrived from host 1. The tab moves to host 3.
+ *
+ * @param {string} base
+ * @returns {Promise<string | undefined>}
+ */
+export async function checkHost(base) {
+  const others = bases.filter(other => other !== base).slice(0, 2);
+  if (others.length && !checks.has(base)) {
+    const controller = new AbortController();
+    const timer = setTimeout(() => controller.abort(), ANSWER_MS);
+    // A failed probe is only a missing sign of life.
+    probe(base, controller.signal).catch(() => {});
+    const answering = Promise.any(others.map(other => probe(other, controller.signal))).catch(() => undefined);
+    checks.set(base, answering);
+    answering.then(() => clearTimeout(timer));
+    leaveIfSilent(base, answering).finally(() => {
+      checks.delete(base);
+      controller.abort();
+    });
+  }
+  return checks.get(base);
 }
 
 /** Takes the hosts of GetCluster. @param {{webAddress?: string}[]} listed */
@@ -95,7 +199,7 @@ export const isOwnHost = host =>
   bases.map(base => new URL(base)).some(own => [own.host, own.hostname].includes(host.toLowerCase()));
 
 /** Returns the address of a file. Further attempts go to other hosts. @param {string} file */
-export const fileAddress = (file, attempt = 0) => bases[attempt % bases.length] + file;
+export const fileAddress = (file, attempt = 0) => hostInUse(attempt) + file;
 
 /**
  * Waits, but no longer than until the network or the reader is back.

@@ -5,10 +5,13 @@ import { forgetReads, query, Refused, withSession } from './call.js';
 import { EventStreamParser } from './event-stream.js';
 import {
   ANSWER_MS,
+  checkHost,
   connection,
   delay,
   hostInUse,
   leaveHost,
+  noteLife,
+  onGone,
   pause,
   SILENCE_MS,
   setConnection,
@@ -23,6 +26,8 @@ import { hasEnded, token } from './session.js';
  * because each new attempt would lose its place in the queue.
  */
 const BUSY_ANSWER_MS = 60_000;
+/** A stream that has not opened after this time has its host checked. */
+const LATE_OPENING_MS = 2_000;
 const HIDDEN_MS = 60_000;
 /** A stream of a crowd tries the page's own host so often before it fails over. */
 const ORIGIN_ATTEMPTS = 4;
@@ -34,18 +39,30 @@ const SETTLING_MS = 20_000;
 /**
  * Yields events, each with the host's `retryMs`. Throws if nothing arrives for a while, not even a heartbeat.
  *
+ * If the host has announced frequent heartbeats, a missing one only starts a check, because the link may be to blame.
+ *
+ * @param {string} base
  * @param {Response} response
- * @param {() => void} abort
+ * @param {{onSilence: () => void, leave: () => void}} handlers both abort the response
  */
-async function* eventsOf(response, abort) {
+async function* eventsOf(base, response, { onSilence, leave }) {
   const reader = /** @type {ReadableStream} */ (response.body).pipeThrough(new TextDecoderStream()).getReader();
   const parser = new EventStreamParser();
   for (;;) {
-    const watchdog = setTimeout(abort, SILENCE_MS);
-    const { done, value } = await reader.read().finally(() => clearTimeout(watchdog));
+    const lateMs = 2 * parser.heartbeatMs;
+    const isFrequent = lateMs > 0 && lateMs < SILENCE_MS;
+    const checking = isFrequent ? setInterval(() => document.hidden || checkHost(base), lateMs) : 0;
+    const stopListening = onGone(base, () => isFrequent && leave());
+    const watchdog = setTimeout(onSilence, SILENCE_MS);
+    const { done, value } = await reader.read().finally(() => {
+      clearInterval(checking);
+      stopListening();
+      clearTimeout(watchdog);
+    });
     if (done) {
       return;
     }
+    noteLife(base);
     yield* parser.push(value).map(event => ({ ...event, retryMs: parser.retryMs }));
   }
 }
@@ -117,7 +134,14 @@ export function watch(eventsPath, parameters, { event: take, lost }) {
       timeouts++;
       onSilence();
     };
-    let late = setTimeout(giveUp, isInCrowd || timeouts >= 2 ? BUSY_ANSWER_MS : ANSWER_MS);
+    const leave = () => {
+      retryMs = 0; // the host has no crowd, and no restart will help it
+      onSilence();
+    };
+    const isPatient = isInCrowd || timeouts >= 2;
+    let late = setTimeout(giveUp, isPatient ? BUSY_ANSWER_MS : ANSWER_MS);
+    const checking = setTimeout(() => isPatient || document.hidden || checkHost(base), LATE_OPENING_MS);
+    const stopChecking = onGone(base, () => isPatient || giveUp());
     const stopListening = onDocument(INPUT_EVENTS, () => {
       if (isInCrowd) {
         leaveCrowd();
@@ -126,11 +150,13 @@ export function watch(eventsPath, parameters, { event: take, lost }) {
       }
     });
     const response = await fetch(base + eventsPath + query({ ...parameters, cursor }), {
-      headers: withSession({ Accept: 'text/event-stream' }),
+      headers: withSession({ Accept: 'text/event-stream', 'Parley-Heartbeat': 'frequent' }),
       cache: 'no-store',
       signal: controller.signal,
     }).finally(() => {
       clearTimeout(late);
+      clearTimeout(checking);
+      stopChecking();
       stopListening();
     });
     if (!response.ok) {
@@ -139,7 +165,7 @@ export function watch(eventsPath, parameters, { event: take, lost }) {
     if (base === location.origin && base !== hostInUse()) {
       settling = setTimeout(() => useHost(base), SETTLING_MS);
     }
-    for await (const event of eventsOf(response, onSilence)) {
+    for await (const event of eventsOf(base, response, { onSilence, leave })) {
       if (stopped) {
         return;
       }

@@ -2,13 +2,13 @@
 import { tell } from '../base/events.js';
 import { t } from '../i18n/translate.js';
 import { call, path, Refused, withSession } from './call.js';
-import { hostInUse, leaveHost } from './hosts.js';
+import { leaveHost, uploads } from './hosts.js';
 import { hasEnded, me, token } from './session.js';
 
 const UPLOAD_SILENCE_MS = 60_000;
 
 /**
- * Uploads to the host in use, and never repeats it. If a file could end one host, repeating would end them all.
+ * Uploads to a host that has just answered, and never repeats it. If a file could end one host, repeating would end them all.
  * Throws {@link Refused}, or an error that `isGone` if the host has not answered.
  *
  * @param {string} address
@@ -18,9 +18,9 @@ const UPLOAD_SILENCE_MS = 60_000;
 export async function upload(address, file, { progress, signal }) {
   const user = me();
   const isWanted = () => me() === user && !signal.aborted;
-  await call('GET', path`/v1/users/${user}`, { isWanted });
+  let base = '';
+  await call('GET', path`/v1/users/${user}`, { isWanted, onAnswer: host => (base = host) });
   signal.throwIfAborted();
-  const base = hostInUse();
   const used = token();
   const request = new XMLHttpRequest(); // fetch reports no progress of uploads
   const abort = () => request.abort();
@@ -30,6 +30,7 @@ export async function upload(address, file, { progress, signal }) {
     clearTimeout(silence);
     silence = setTimeout(abort, UPLOAD_SILENCE_MS);
   };
+  uploads.running++;
   await new Promise(resolve => {
     request.open('POST', base + address);
     request.responseType = 'json';
@@ -43,7 +44,7 @@ export async function upload(address, file, { progress, signal }) {
     request.onloadend = resolve;
     wait();
     request.send(file);
-  });
+  }).finally(() => uploads.running--);
   clearTimeout(silence);
   signal.removeEventListener('abort', abort);
   if (request.status === 200) {
