@@ -102,6 +102,13 @@ class Http2SessionTest {
         .add(
             "GET /events",
             request -> completedStage(Response.live("text/event-stream", outlet -> {})))
+        .add(
+            "GET /text/{length}",
+            request ->
+                completedStage(
+                    Response.live(
+                        "text/event-stream",
+                        outlet -> outlet.add("\n".repeat(Integer.parseInt(request.part("length")))))))
         .add("GET /broken", request -> completedStage(Response.file(9, Response.Outlet::abort)))
         .add("GET /large", request -> completedStage(Response.of("image/png", new byte[1 << 20])));
     server.freezeTime();
@@ -278,6 +285,17 @@ class Http2SessionTest {
     assertThat(exchange()).containsExactly(FIRST_GOAWAY, "PING");
     assertThat(acknowledgePing()).containsExactly("GOAWAY 1 NO_ERROR");
     assertThat(web.isDrained()).isTrue();
+  }
+
+  @Test
+  void frequentHeartbeatsEndWithTheirStreamAndKeepNoStuckOneOpen() throws Exception {
+    int reading = send(head("GET /text/1").add("parley-heartbeat", "frequent"));
+    exchange();
+    assertThat(advance(20)).hasSize(20).containsOnly("1 data 17");
+    reset(reading);
+    send(head("GET /text/100000").add("parley-heartbeat", "frequent"));
+    exchange();
+    assertThat(advance(61)).containsExactly("3 reset CANCEL");
   }
 
   @Test
