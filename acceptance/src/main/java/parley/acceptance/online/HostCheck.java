@@ -72,7 +72,8 @@ final class HostCheck {
         hasOtherAnswered = true;
         long graceMs =
             Math.max(
-                HostOrder.LATE_MS, 2 * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+                HostOrder.LATE_MS,
+                2 * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
         end.cancel(false);
         end = dialer.loop().schedule(HostCheck.this::finish, graceMs, TimeUnit.MILLISECONDS);
       }

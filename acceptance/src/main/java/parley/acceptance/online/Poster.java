@@ -23,12 +23,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Posts over plain HTTP, with the web UI's timeout, hedging, failover and idempotency keys. It stands
- * for many tabs, so its hedges have no budget. Thread-safe.
+ * Posts over plain HTTP, with the web UI's timeout, hedging, failover and idempotency keys. It
+ * stands for many tabs, so its hedges have no budget. Thread-safe.
  */
 public final class Poster {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final Executor THREADS = Executors.newCachedThreadPool(new ThreadFactoryBuilder().setDaemon(true).build());
+  private static final Executor THREADS =
+      Executors.newCachedThreadPool(new ThreadFactoryBuilder().setDaemon(true).build());
 
   private final Frontends frontends;
   private final Login author;

@@ -137,7 +137,8 @@ final class Tab extends StreamClient {
     if (isInPreflight) {
       headers.put("accept", "*/*");
       headers.put("access-control-request-method", "GET");
-      headers.put("access-control-request-headers", "authorization,parley-features,parley-heartbeat");
+      headers.put(
+          "access-control-request-headers", "authorization,parley-features,parley-heartbeat");
     } else {
       headers.put("accept", "text/event-stream");
       headers.put("authorization", "Bearer " + login.token());

@@ -42,9 +42,9 @@ interface Cuts extends Scenario {
   default void aTabGoesOnWhenTheInterfaceOfItsHostGoesDown() throws Exception {
     for (String role : List.of("standby", "primary")) {
       for (boolean writes : List.of(true, false)) {
-      int primary = hosts().awaitPrimary();
-      int host = role.equals("primary") ? primary : next(primary);
-      cutUnderTab(role + (writes ? "-writer" : "-reader"), host, writes);
+        int primary = hosts().awaitPrimary();
+        int host = role.equals("primary") ? primary : next(primary);
+        cutUnderTab(role + (writes ? "-writer" : "-reader"), host, writes);
       }
     }
   }
@@ -69,7 +69,8 @@ interface Cuts extends Scenario {
       tab.awaitRead(texts.subList(0, 1));
       PATIENCE.await(
           "the outbox is empty",
-          () -> tab.run("return Object.keys(localStorage).join().includes('outbox.')").equals(false));
+          () ->
+              tab.run("return Object.keys(localStorage).join().includes('outbox.')").equals(false));
       assertThat(tab.runAsync(STOPWATCH)).isNull();
       if (writes) {
         tab.type(tab.composer() + " textarea", texts.get(1));

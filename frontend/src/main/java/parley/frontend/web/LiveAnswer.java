@@ -91,7 +91,8 @@ final class LiveAnswer implements Response.Outlet {
   }
 
   /**
-   * Sends frequent heartbeats after the first event, whenever they are affordable. For event streams only.
+   * Sends frequent heartbeats after the first event, whenever they are affordable. For event
+   * streams only.
    *
    * @param hasUnsentBytes whether the client has yet to take earlier bytes
    */

@@ -108,7 +108,8 @@ class Http2SessionTest {
                 completedStage(
                     Response.live(
                         "text/event-stream",
-                        outlet -> outlet.add("\n".repeat(Integer.parseInt(request.part("length")))))))
+                        outlet ->
+                            outlet.add("\n".repeat(Integer.parseInt(request.part("length")))))))
         .add("GET /broken", request -> completedStage(Response.file(9, Response.Outlet::abort)))
         .add("GET /large", request -> completedStage(Response.of("image/png", new byte[1 << 20])));
     server.freezeTime();
