@@ -256,12 +256,12 @@ test('a link that is down for a while costs no stream', async () => {
   assert.deepEqual([net.hostInUse(), stream.signal.aborted], [OWN, false]);
 });
 
-test('on a slow link, the host gets twice as long again as another has needed', async () => {
+test('on a slow link, the host gets as long again as another has needed', async () => {
   const { browser, net, answerProbes, watch } = await open();
   const { stream } = await watch();
   await browser.advance(2_000 + 3_000);
   await answerProbes(SECOND);
-  await browser.advance(5_900);
+  await browser.advance(2_900);
   await stream.emit(BEAT);
   await browser.assertSilent(1_000);
   assert.deepEqual([net.hostInUse(), stream.signal.aborted], [OWN, false]);

@@ -10,7 +10,7 @@ import parley.acceptance.cluster.LocalCluster;
 
 /**
  * Checks a late host, as {@code checkHost} in {@code transport/hosts.js} does. It costs more than
- * in a browser, because each probe has a new connection. On the loop only.
+ * in a browser, where probes and streams share connections. On the loop only.
  */
 final class HostCheck {
   private final Dialer dialer;
@@ -70,10 +70,8 @@ final class HostCheck {
         noteLife();
       } else if (status == HttpURLConnection.HTTP_OK && !hasOtherAnswered) {
         hasOtherAnswered = true;
-        long graceMs =
-            Math.max(
-                HostOrder.LATE_MS,
-                2 * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        long graceMs = Math.max(HostOrder.LATE_MS, tookMs);
         end.cancel(false);
         end = dialer.loop().schedule(HostCheck.this::finish, graceMs, TimeUnit.MILLISECONDS);
       }

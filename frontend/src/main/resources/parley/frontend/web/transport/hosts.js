@@ -131,7 +131,7 @@ async function leaveIfSilent(base, answering) {
   if (!other) {
     return;
   }
-  const graceMs = Math.max(LATE_MS, 2 * (Date.now() - began)); // a slow link delays all hosts
+  const graceMs = Math.max(LATE_MS, Date.now() - began); // a slow link delays all hosts
   const due = Date.now() + graceMs;
   await new Promise(resolve => setTimeout(resolve, graceMs));
   // The timers of a tab that was frozen can fire before it reads what has arrived meanwhile.
