@@ -130,3 +130,74 @@ test('a vote shows in every view of its poll, and neither a slow list nor the st
   assert.match(other.textContent, /Your vote was counted/);
   assert.equal(page.postAt('7').poll.voterCount, 1);
 });
+
+/** Shows a poll whose first reload the stream has answered with a watch. */
+async function watched() {
+  const shown = await show(OPEN);
+  const { browser, tab } = shown;
+  (await tab.load('store/inbox.js')).listen();
+  await settle();
+  const stream = browser.take();
+  const emit = (data, to = stream) => to.emit(`id: 1\ndata: ${JSON.stringify(data)}\n\n`);
+  const push = (poll, remainingMs = 60_000) => emit({ watchedPoll: { index: '7', poll, remainingMs } });
+  /** Lets time pass with heartbeats, and counts the reloads. */
+  async function reloadsIn(seconds, poll = OPEN, beats = stream) {
+    let count = 0;
+    for (let second = 0; second < seconds; second++) {
+      await (beats && emit({}, beats));
+      await browser.advance(1_000);
+      const request = shown.take('/poll');
+      count += Number(Boolean(request));
+      await request?.answer(poll);
+    }
+    return count;
+  }
+  assert.equal(await reloadsIn(2), 1);
+  await push(OPEN);
+  return { ...shown, stream, emit, push, reloadsIn };
+}
+
+test('a watched poll gets its counts from the stream, and asks again only when the watch ends', async () => {
+  const { form, push, reloadsIn } = await watched();
+  assert.equal(await reloadsIn(30), 0);
+  const counted = { ...OPEN, options: [{ text: 'Monday', voteCount: 3 }, OPEN.options[1]], voterCount: 3 };
+  await push(counted, 30_000);
+  assert.match(form.textContent, /3 people have voted/);
+  assert.equal(await reloadsIn(29, counted), 0);
+  assert.equal(await reloadsIn(5, counted), 3);
+});
+
+test('a late message does not undo the own vote', async () => {
+  const { page, form, fire, take, push, reloadsIn } = await watched();
+  form.querySelector('[value="1"]').checked = true;
+  await fire(form, 'change');
+  await fire(form, 'submit');
+  await take('/votes').answer(VOTED);
+  await push({ ...OPEN, voterCount: 5 });
+  assert.deepEqual(page.postAt('7').poll.ownChoices, [1]);
+  assert.equal(await reloadsIn(2, VOTED), 1);
+});
+
+for (const [what, poll] of [
+  ['changes more than the counts', { ...OPEN, ended: true }],
+  ['has lost its poll', undefined],
+]) {
+  test(`a message that ${what} reloads the post at once`, async () => {
+    const { browser, page, take, push } = await watched();
+    await push(poll);
+    page.postAt('7');
+    await browser.advance(1);
+    assert.ok(take(':batchGet'));
+  });
+}
+
+test('a poll is reloaded while the stream is broken, and after it has moved to a host without the watch', async () => {
+  const { browser, stream, take, emit, reloadsIn } = await watched();
+  await stream.fail();
+  assert.equal(await reloadsIn(3, OPEN, null), 2);
+  await browser.advance(1);
+  const next = take('/events');
+  assert.equal(next.url.searchParams.get('withStartIndex'), 'true');
+  await emit({ startIndex: '9' }, next);
+  assert.equal(await reloadsIn(10, OPEN, next), 5);
+});

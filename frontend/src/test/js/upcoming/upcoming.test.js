@@ -423,11 +423,17 @@ test('a reload that comes before the host lists a new sheet is repeated once', a
   assert.deepEqual([await run(25), rowCount()], [[3], 2]);
 });
 
-test('a notification, which may be about a series, causes one reload after some seconds', async () => {
+test('only a notification about a sheet, a series or a membership causes one reload after some seconds', async () => {
   const { tab, run } = await quiet();
   const { inbox, changed } = await tab.load('store/inbox.js', 'base/follow.js');
-  inbox.newestIndex = '30';
-  changed();
-  await settle();
-  assert.deepEqual(await run(25), [3]);
+  for (const [news, reloads] of [
+    [{ newestIndex: '29' }, []],
+    [{ newestIndex: '30', upcomingIndex: '30' }, [3]],
+    [{ newestIndex: '0', upcomingIndex: undefined }, []],
+  ]) {
+    Object.assign(inbox, news);
+    changed();
+    await settle();
+    assert.deepEqual(await run(25), reloads);
+  }
 });

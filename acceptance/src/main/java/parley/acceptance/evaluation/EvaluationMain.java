@@ -197,6 +197,10 @@ final class EvaluationMain implements Callable<Integer> {
     experiments.put("costs", (hosts, report) -> Costs.run(hosts, report, inARow));
     experiments.put(
         "series", (hosts, report) -> report.add("series", SeriesCosts.run(hosts, seconds)));
+    experiments.put(
+        "quiet-sheet", (hosts, report) -> report.add("quiet-sheet", SheetTabs.run(hosts, false)));
+    experiments.put(
+        "busy-sheet", (hosts, report) -> report.add("busy-sheet", SheetTabs.run(hosts, true)));
     experiments.put("clips", (hosts, report) -> Clips.run(hosts, report, seconds));
     experiments.put("replay", (hosts, report) -> replay(hosts));
     List<String> names = new ArrayList<>(experiments.keySet());
@@ -268,7 +272,7 @@ final class EvaluationMain implements Callable<Integer> {
   private static void prepare(LocalCluster hosts, String experiment)
       throws IOException, InterruptedException {
     if (List.of("pages", "writes", "http", "posting", "ordinary", "cold", "warming", "series")
-        .contains(experiment)) {
+        .contains(experiment) || experiment.endsWith("-sheet")) {
       return; // They start their own builds.
     }
     // The bare pipeline has only the compiler C1, like the laboratory's own settings.

@@ -23,6 +23,7 @@ interface SignUpSheets extends Operated {
   String MATCH = "Away match on Saturday. Who is coming?";
   String MOVED = "Home match on Saturday. Who is coming?";
   String COMES = ".poll-option:nth-of-type(1) ";
+  String SALAD = ".poll-option:nth-of-type(2) ";
   String DRIVES = ".poll-option:nth-of-type(4) ";
 
   /** Sets a field to an hour of the Saturday of next week. */
@@ -33,6 +34,19 @@ interface SignUpSheets extends Operated {
       day.setUTCDate(day.getUTCDate() + 13 - day.getUTCDay());
       input.value = day.toISOString().slice(0, 11) + arguments[1];
       input.dispatchEvent(new Event('input', { bubbles: true }));
+      """;
+
+  /** Records the counts of each poll that the stream brings. */
+  String COUNT_WATCHED =
+      """
+      window.watched = [];
+      const parse = JSON.parse;
+      JSON.parse = (...text) => {
+        const value = parse(...text);
+        const options = value?.watchedPoll?.poll?.options;
+        options && watched.push(options.map(option => option.voteCount ?? 0).join());
+        return value;
+      };
       """;
 
   String PASTE_SHIFTS =
@@ -117,6 +131,38 @@ interface SignUpSheets extends Operated {
           .checkDocument("sheet-deleted");
       scheduleSheet(samir);
       planSeason(tom, jana);
+    }
+    findings.assertAll();
+  }
+
+  @Test
+  default void theStreamBringsAnswersAlsoAfterItsFrontendWasKilled() throws Exception {
+    SoftAssertions findings = new SoftAssertions();
+    try (Phone host = new Phone(hosts().web(2), "hilda", "en", findings);
+        Phone guest = new Phone(hosts().web(1), "gustav", "en", findings)) {
+      enrol(host, "Hilda Lund");
+      enrol(guest, "Gustav Holm");
+      host.call("POST", "/v1/groups", "{'user': 'hilda', 'group': 'party'}");
+      operate("PUT", "/v1/groups/party/members/gustav", "{}");
+      host.call(
+          "POST",
+          "/v1/groups/party/posts",
+          "{'post': {'author': 'hilda', 'text': 'Party', 'requestId': '1', 'poll': {'options':"
+              + " ['Cake', 'Salad'], 'durationSeconds': 3600, 'sheet': {'names': 'READERS',"
+              + " 'places': [5, 5]}}}}");
+      host.load("/groups/party").shows(COMES, "0 of 5");
+      guest.load("/groups/party").shows(COMES, "0 of 5").reader().run(COUNT_WATCHED);
+
+      answerWith(host, COMES);
+      guest.shows(COMES, "1 of 5").until("watched.includes('1,0')");
+
+      hosts().killFrontend(1);
+      answerWith(host, SALAD);
+      guest.shows(SALAD, "1 of 5").until("watched.includes('0,1')");
+      host.act("withdraw-answer").confirm();
+      guest.shows(SALAD, "0 of 5").until("watched.at(-1) === '0,0'");
+      host.act("end-sheet").confirm();
+      guest.says(".poll-summary", "Answers are closed.");
     }
     findings.assertAll();
   }

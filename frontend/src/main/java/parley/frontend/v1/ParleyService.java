@@ -59,6 +59,7 @@ import parley.frontend.v1.posts.EditMethod;
 import parley.frontend.v1.posts.PinMethods;
 import parley.frontend.v1.posts.PolicyMethods;
 import parley.frontend.v1.posts.PollMethods;
+import parley.frontend.v1.posts.PollWatches;
 import parley.frontend.v1.posts.PostMethods;
 import parley.frontend.v1.posts.PostStream;
 import parley.frontend.v1.posts.QuoteMethods;
@@ -132,7 +133,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(
               PostStream.CALLS, s -> call -> new PostStream(s.personal, s.userNames, s.loop, call)),
           new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages)),
-          new Feature<>(PollMethods.CALLS, s -> new PollMethods()),
+          new Feature<>(PollMethods.CALLS, s -> new PollMethods(s.pollWatches)),
           new Feature<>(SheetMethods.CALLS, s -> new SheetMethods(s.loop.random())),
           new Feature<>(SeasonMethods.CALLS, s -> new SeasonMethods(s.loop.random())),
           new Feature<>(SeriesMethods.CALLS, s -> new SeriesMethods(s.personal)),
@@ -168,6 +169,7 @@ public final class ParleyService implements AutoCloseable {
                           s.personal,
                           s.userNames,
                           s.openWatches,
+s.pollWatches,
                           s.inboxes,
                           s.notices,
                           s.talks,
@@ -229,6 +231,7 @@ public final class ParleyService implements AutoCloseable {
   private final NoticeRouter notices;
   private final NotificationMethods notifications;
   private final OpenWatches openWatches;
+  private final PollWatches pollWatches;
 
   /** Creates the service. Its calls are answered on this loop. */
   public ParleyService(
@@ -261,6 +264,7 @@ public final class ParleyService implements AutoCloseable {
     this.notices =
         new NoticeRouter(loop, services.timeline().fanout(), services.replicas()::boosters);
     this.openWatches = new OpenWatches(services.congestion());
+    this.pollWatches = new PollWatches(services);
     this.inboxes = new Inboxes(loop, personal, services);
     this.notifications = new NotificationMethods(pages, personal, new TalkNews(talks));
   }
@@ -268,6 +272,7 @@ public final class ParleyService implements AutoCloseable {
   /** Starts the timers. Call it before the loop starts, or on the loop. */
   public void start() {
     loop.every(OpenWatches.GROUP_MS, openWatches::tick);
+    loop.every(PollWatches.TICK_MS, pollWatches::tick);
     uploads.start();
     services.timeline().onNotices(inboxes);
     services.timeline().onAccess(inboxes);

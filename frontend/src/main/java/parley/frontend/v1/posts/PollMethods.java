@@ -36,7 +36,7 @@ import parley.proto.v1.VoteRequest;
  *
  * <p>An edit that arrives together with the first vote can still replace the question.
  */
-public record PollMethods() {
+public record PollMethods(PollWatches watches) {
   public static final List<Rpc<PollMethods>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getGetPollMethod(), "GET /v1/posts/{index}/poll", PollMethods::get)
@@ -47,7 +47,12 @@ public record PollMethods() {
   private Poll get(Call call, GetPollRequest request) {
     InputRules.checkIndex("index", request.getIndex());
     call.rules().checkAskedIfAny("viewer", request.getViewer());
-    return Tally.current(call, request.getIndex(), request.getViewer());
+    call.sync();
+    Tally tally = Tally.read(call, request.getIndex());
+    if (call.caller() instanceof Principal.SignedIn user && user.proves(request.getViewer())) {
+      watches.onRead(user, tally);
+    }
+    return tally.encode(call, request.getViewer());
   }
 
   private Poll vote(Call call, VoteRequest request) {

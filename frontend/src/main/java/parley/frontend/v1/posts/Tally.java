@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import parley.frontend.call.CommandResult;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.PendingCall;
 import parley.frontend.call.Write;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
@@ -37,15 +38,19 @@ record Tally(
     ApiError noPoll = CallError.nothingAt(ErrorReason.POLL_NOT_FOUND, "poll", index);
 
     long asOf = call.asOf();
-    Lookup.Found found = call.ask(new Lookup().command(index).poll(index));
+    Lookup.Found found = call.ask(lookup(index));
     PostPlace place = found.post(index);
     if (place.isNone()) {
       throw CallError.noPost("index", index);
     }
-    if (!(found.commands().get(index) instanceof Command.Post post)) {
+    if (!(found.commands().get(index) instanceof Command.Post)) {
       return read(call, place.index());
     }
-    return of(found, index, post, asOf).orElseThrow(() -> noPoll);
+    return in(found, index, asOf).orElseThrow(() -> noPoll);
+  }
+
+  static Lookup lookup(long index) {
+    return new Lookup().command(index).poll(index);
   }
 
   /** Reads those of these indexes at which the caller finds a poll. */
@@ -56,16 +61,16 @@ record Tally(
       Lookup lookup = new Lookup().commands(some);
       some.forEach(lookup::poll);
       Lookup.Found found = call.ask(lookup);
-      for (long index : some) {
-        if (found.commands().get(index) instanceof Command.Post post) {
-          of(found, index, post, asOf).ifPresent(all::add);
-        }
-      }
+      some.forEach(index -> in(found, index, asOf).ifPresent(all::add));
     }
     return all;
   }
 
-  private static Optional<Tally> of(Lookup.Found found, long index, Command.Post post, long asOf) {
+  /** Returns empty unless a {@link #lookup} has found a post with a poll. */
+  static Optional<Tally> in(Lookup.Found found, long index, long asOf) {
+    if (!(found.commands().get(index) instanceof Command.Post post)) {
+      return Optional.empty();
+    }
     PollResults results = found.reply().getPollsMap().get(index);
     return Poll.in(post)
         .filter(poll -> results != null)
@@ -93,7 +98,7 @@ record Tally(
     return read(call, index).encode(call, viewer);
   }
 
-  parley.proto.v1.Poll encode(Call call, String viewer) {
+  parley.proto.v1.Poll encode(PendingCall call, String viewer) {
     return PollMapping.withResults(
         PollMapping.encode(poll, More.decode(content.more()).language()),
         results,

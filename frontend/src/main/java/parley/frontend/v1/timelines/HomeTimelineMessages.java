@@ -5,6 +5,10 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import parley.frontend.notifications.NotificationKind;
+import parley.frontend.notifications.NotificationKind.Subject;
+import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.delivery.Destinations;
 import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.replicas.EventDecoder;
@@ -22,6 +26,8 @@ import parley.proto.v1.WatchHomeTimelineResponse.Removal;
 /** Encodes WatchHomeTimelineResponse around the bytes that all followers share. It has no state. */
 public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
   private static final byte[] NOT_BOOSTED = {};
+  private static final Set<Subject> IN_UPCOMING =
+      Set.of(Subject.POLL, Subject.SERIES, Subject.DATES, Subject.MEMBER);
 
   /** Encodes a cursor behind this index. */
   static byte[] cursor(long cluster, long index) {
@@ -118,9 +124,19 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
                 .setRepeatedJoins(unread.repeatedJoins())
                 .setUnreadTalks(unreadTalks)
                 .setNewestIndex(unread.newestIndex())
+                .setUpcomingIndex(upcomingIndex(unread))
                 .setReadIndex(unread.readIndex()))
         .build()
         .toByteArray();
+  }
+
+  private static long upcomingIndex(UnreadCount.Unread unread) {
+    // These subjects do not depend on who is notified.
+    return unread.postings().stream()
+        .filter(one -> IN_UPCOMING.contains(NotificationKind.of(one, "").subject()))
+        .mapToLong(Posting::index)
+        .findFirst()
+        .orElse(0);
   }
 
   static byte[] groupsChanged(long cluster, long index) {
@@ -129,6 +145,14 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
         .setCursor(ResumeToken.CURSOR.of(cluster, index))
         .build()
         .toByteArray();
+  }
+
+  /** Has a cursor, so a client that does not know the field takes it for a bare one. */
+  static byte[] poll(long cluster, WatchHomeTimelineResponse.WatchedPoll poll, long index) {
+    return notice(
+        cluster,
+        WatchHomeTimelineResponse.newBuilder().setWatchedPoll(poll).build().toByteArray(),
+        index);
   }
 
   static byte[] announcement(long index) {

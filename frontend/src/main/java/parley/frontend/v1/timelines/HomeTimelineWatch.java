@@ -22,6 +22,7 @@ import parley.frontend.v1.notifications.UnreadCount;
 import parley.frontend.v1.pages.EditedPostReader;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.personal.PersonalRulesCache;
+import parley.frontend.v1.posts.PollWatches;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OpeningStream;
@@ -35,13 +36,14 @@ import parley.log.RecordKind;
 import parley.log.TokenScope;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
+import parley.proto.v1.WatchHomeTimelineResponse.WatchedPoll;
 
 /**
  * Serves one WatchHomeTimeline: a subscription that begins behind a cursor. It keeps at most one
  * edited post. Posts that a slow client cannot take are read again later. Owned by the loop.
  */
 public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, byte[]>
-    implements Subscriber {
+    implements Subscriber, PollWatches.Watcher {
   public static final List<Rpc<Rpc.Opener<WatchHomeTimelineRequest, byte[]>>> CALLS =
       List.of(
           Rpc.stream(
@@ -53,6 +55,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   private final CatchUpBuffer buffer;
   private final LiveFilters filters;
   private final OpenWatches openWatches;
+  private final PollWatches polls;
   private final Inboxes inboxes;
   private final NoticeRouter notices;
   private final TalkReader talks;
@@ -97,6 +100,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
       PersonalRulesCache personal,
       UserNames userNames,
       OpenWatches openWatches,
+      PollWatches polls,
       Inboxes inboxes,
       NoticeRouter notices,
       TalkReader talks,
@@ -106,6 +110,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     this.buffer = new CatchUpBuffer(client);
     this.filters = new LiveFilters(personal, this);
     this.openWatches = openWatches;
+    this.polls = polls;
     this.inboxes = inboxes;
     this.notices = notices;
     this.talks = talks;
@@ -160,6 +165,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   protected void onEnd() {
     openWatches.setOpening(this, false);
     unregister.run();
+    polls.remove(this);
     if (subscription != null) {
       fanout().close(subscription);
       notices.remove(user.name(), subscription);
@@ -248,6 +254,11 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   @Override
   public void deliverGroupsChanged(long index) {
     send(HomeTimelineMessages.groupsChanged(cluster(), index));
+  }
+
+  @Override
+  public void deliverPoll(WatchedPoll poll) {
+    send(HomeTimelineMessages.poll(cluster(), poll, fanout().position(subscription)));
   }
 
   @Override
@@ -408,6 +419,10 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     boolean fewerNotices = wanted.getWithBoosts() && wanted.getFewerNotices();
     if (fewerNotices) {
       notices.add(user.name(), subscription);
+    }
+    // A flag of its own would make hosts of release 1.5 refuse the stream.
+    if (fewerNotices && selection.withGroups()) {
+      polls.add(this);
     }
     fanout().start(subscription);
     if (wanted.getWithInbox()) {

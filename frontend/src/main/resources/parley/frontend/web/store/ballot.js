@@ -6,6 +6,7 @@ import { hear } from '../base/events.js';
 import { changed } from '../base/follow.js';
 import { t } from '../i18n/translate.js';
 import { call, knownAt, path, query, Refused } from '../transport/call.js';
+import { connection } from '../transport/hosts.js';
 import { me } from '../transport/session.js';
 import { forgetPost, outdate, polls } from './posts.js';
 import { keepNewest } from './table.js';
@@ -17,7 +18,38 @@ const STATES_MAX = 1_000;
 
 /** @type {Map<string, any>} by index, because edits and scrolling replace a post's elements */
 const states = new Map();
-hear({ session: () => states.clear() });
+/** @type {Map<string, number>} by index: until when the present connection of the stream brings a poll's changes */
+const watchedUntil = new Map();
+
+/** @param {Record<string, any>} [poll] */
+const withoutCounts = poll =>
+  JSON.stringify(poll, (key, value) => (['voteCount', 'waitingCount', 'voterCount'].includes(key) ? undefined : value));
+
+/**
+ * Takes a poll from the stream. It may be older than a response, so it must not undo the reader's own answer. If more
+ * than the counts differ, the page therefore asks again.
+ *
+ * @param {{index: string, poll?: Poll, remainingMs?: number}} watched
+ */
+function learnWatched({ index, poll, remainingMs = 0 }) {
+  if (poll && withoutCounts(poll) === withoutCounts(polls.get(index))) {
+    keepNewest(watchedUntil, index, Date.now() + remainingMs, STATES_MAX);
+    polls.put(index, poll);
+  } else if (watchedUntil.delete(index)) {
+    outdate(index);
+  }
+}
+
+hear({
+  session: () => states.clear(),
+  live: ({ detail }) => {
+    if (detail.watchedPoll) {
+      learnWatched(detail.watchedPoll);
+    } else if (detail.startIndex) {
+      watchedUntil.clear(); // a new connection has no watches
+    }
+  },
+});
 
 /** @param {Record<string, any>} poll */
 const textRevision = ({ sheet }) =>
@@ -55,6 +87,11 @@ export class PollState {
   get poll() {
     this.#last = /** @type {Poll} */ (polls.get(this.index) ?? this.#last);
     return this.#last;
+  }
+
+  /** Whether the stream brings the changes. A {@link reload} asks the host for that. */
+  get isWatched() {
+    return connection.state === 'live' && Date.now() < (watchedUntil.get(this.index) ?? 0);
   }
 
   /** After a failure, the last results remain. The page's header shows connection problems. */

@@ -72,6 +72,7 @@ export function listen(cursor, { event = () => {}, lost = () => cursor && listen
     cursor,
     withHiddenGroups: true,
     withInbox: true,
+    withStartIndex: true,
     withMessages: Boolean(token()),
     withFilters: true,
     withAnnouncements: true,

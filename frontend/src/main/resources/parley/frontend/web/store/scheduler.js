@@ -2,7 +2,7 @@
  * Decides when the page reloads what the stream does not bring. Only what is on the screen reloads, and a hidden tab
  * rests. Example, for a poll (`idle.test.js`):
  *
- * 1. The poll comes into view. It is *active*, and reloads every 2 s.
+ * 1. The poll comes into view. It is *active*, and reloads every 2 s, unless the stream brings its changes.
  * 2. Nobody votes for a minute. It now reloads only once in each *round*.
  * 3. Nobody writes anything, so the stream's cursor stands still. No round begins for 10 minutes.
  * 4. Bob votes, which moves the cursor. The next round finds his vote, and the poll is active again.

@@ -16,7 +16,8 @@ const relativeTime = new Intl.RelativeTimeFormat(locale);
 const REFRESH_MS = 2_000;
 
 /**
- * Keeps a poll or a sheet up to date while it is active. A quiet one needs no request of its own, because its post reloads.
+ * Keeps a poll or a sheet up to date while it is active, unless the stream does. A quiet one needs no request of its own,
+ * because its post reloads.
  *
  * @param {Element} form
  * @param {import('../../store/ballot.js').PollState} state
@@ -24,7 +25,7 @@ const REFRESH_MS = 2_000;
 export function keepResultsFresh(form, state) {
   const isFinal = () => (state.poll.sheet ? state.poll.sheet.isFinal : state.poll.ended);
   const job = keepFresh(form, () => (isFinal() ? undefined : state.reload()), {
-    pauseMs: REFRESH_MS,
+    pauseMs: () => (state.isWatched ? Infinity : REFRESH_MS),
     after: 'nothing',
   });
   onChange(form, () => state.poll, job.activate);

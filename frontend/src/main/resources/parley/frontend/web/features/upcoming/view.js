@@ -130,7 +130,11 @@ async function liveList(group) {
     reloadIfMissing();
   }
   onChange(element, () => newestSheet, expect);
-  onChange(element, () => inbox.newestIndex, job.soon); // the notification may be about a series
+  onChange(
+    element,
+    () => inbox.upcomingIndex,
+    index => index && job.soon(),
+  );
   return { element, page };
 }
 
