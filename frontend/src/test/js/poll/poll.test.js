@@ -139,7 +139,7 @@ async function watched() {
   await settle();
   const stream = browser.take();
   const emit = (data, to = stream) => to.emit(`id: 1\ndata: ${JSON.stringify(data)}\n\n`);
-  const push = (poll, remainingMs = 60_000) => emit({ watchedPoll: { index: '7', poll, remainingMs } });
+  const push = (poll, remainingMs) => emit({ watchedPoll: { index: '7', poll, remainingMs } });
   /** Lets time pass with heartbeats, and counts the reloads. */
   async function reloadsIn(seconds, poll = OPEN, beats = stream) {
     let count = 0;
@@ -153,7 +153,7 @@ async function watched() {
     return count;
   }
   assert.equal(await reloadsIn(2), 1);
-  await push(OPEN);
+  await push(OPEN, 60_000);
   return { ...shown, stream, emit, push, reloadsIn };
 }
 
@@ -161,7 +161,7 @@ test('a watched poll gets its counts from the stream, and asks again only when t
   const { form, push, reloadsIn } = await watched();
   assert.equal(await reloadsIn(30), 0);
   const counted = { ...OPEN, options: [{ text: 'Monday', voteCount: 3 }, OPEN.options[1]], voterCount: 3 };
-  await push(counted, 30_000);
+  await push(counted);
   assert.match(form.textContent, /3 people have voted/);
   assert.equal(await reloadsIn(29, counted), 0);
   assert.equal(await reloadsIn(5, counted), 3);
@@ -194,7 +194,7 @@ for (const [what, poll] of [
 test('a poll is reloaded while the stream is broken, and after it has moved to a host without the watch', async () => {
   const { browser, stream, take, emit, reloadsIn } = await watched();
   await stream.fail();
-  assert.equal(await reloadsIn(3, OPEN, null), 2);
+  assert.equal(await reloadsIn(2, OPEN, null), 1);
   await browser.advance(1);
   const next = take('/events');
   assert.equal(next.url.searchParams.get('withStartIndex'), 'true');

@@ -16,6 +16,7 @@ import parley.acceptance.evaluation.million.Million;
 import parley.acceptance.evaluation.million.Online;
 import parley.acceptance.evaluation.page.PageLoad;
 import parley.acceptance.evaluation.reading.Reading;
+import parley.acceptance.evaluation.reading.SheetTabs;
 import parley.acceptance.evaluation.reading.Streams;
 import parley.acceptance.scenarios.FaultCosts;
 import parley.client.ReplicaStatus;
@@ -272,7 +273,8 @@ final class EvaluationMain implements Callable<Integer> {
   private static void prepare(LocalCluster hosts, String experiment)
       throws IOException, InterruptedException {
     if (List.of("pages", "writes", "http", "posting", "ordinary", "cold", "warming", "series")
-        .contains(experiment) || experiment.endsWith("-sheet")) {
+            .contains(experiment)
+        || experiment.endsWith("-sheet")) {
       return; // They start their own builds.
     }
     // The bare pipeline has only the compiler C1, like the laboratory's own settings.

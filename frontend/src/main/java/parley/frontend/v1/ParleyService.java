@@ -169,7 +169,7 @@ public final class ParleyService implements AutoCloseable {
                           s.personal,
                           s.userNames,
                           s.openWatches,
-s.pollWatches,
+                          s.pollWatches,
                           s.inboxes,
                           s.notices,
                           s.talks,
@@ -272,7 +272,7 @@ s.pollWatches,
   /** Starts the timers. Call it before the loop starts, or on the loop. */
   public void start() {
     loop.every(OpenWatches.GROUP_MS, openWatches::tick);
-    loop.every(PollWatches.TICK_MS, pollWatches::tick);
+    loop.every(PollWatches.PERIOD_MS, pollWatches::tick);
     uploads.start();
     services.timeline().onNotices(inboxes);
     services.timeline().onAccess(inboxes);

@@ -30,17 +30,11 @@ import parley.proto.v1.WatchHomeTimelineResponse.WatchedPoll;
  * </ol>
  */
 public final class PollWatches {
-  public static final int TICK_MS = 500;
-
-  private static final int PERIOD_MS = 2_000;
-
-  /** Each tick serves one slice, so that other reads never wait behind all watches. */
-  private static final int SLICES = PERIOD_MS / TICK_MS;
-
+  public static final int PERIOD_MS = 2_000;
   private static final int PROMISED_MS = 60_000;
 
   // A client beyond these limits gets no message, and so keeps asking.
-  private static final int WATCHES_MAX = 2_000;
+  private static final int WATCHES_MAX = 1_000;
   private static final int PER_TOKEN_MAX = 8;
 
   /** An open home timeline. It must end with its token. */
@@ -57,8 +51,6 @@ public final class PollWatches {
   private final SetMultimap<ByteString, Watcher> byToken = LinkedHashMultimap.create();
   private final SetMultimap<ByteString, Key> keysByToken = LinkedHashMultimap.create();
   private final Map<Key, Watch> watches = new LinkedHashMap<>();
-  private int nextToFill;
-  private int nextToTick;
 
   public PollWatches(FrontendServices services) {
     this.services = services;
@@ -97,20 +89,16 @@ public final class PollWatches {
     }
   }
 
-  /** Serves the next slice. Call it every {@link #TICK_MS}. */
+  /** Serves all watches. Call it every {@link #PERIOD_MS}. */
   public void tick() {
-    nextToTick = (nextToTick + 1) % SLICES;
     for (Watch watch : List.copyOf(watches.values())) {
-      if (watch.slice == nextToTick) {
-        watch.key.watcher.guard(watch::step);
-      }
+      watch.key.watcher.guard(watch::step);
     }
   }
 
   private final class Watch {
     private final Key key;
     private final Principal.SignedIn user;
-    private final int slice = nextToFill = (nextToFill + 1) % SLICES;
     private final long startNanos = services.platform().nanoTime();
 
     /** The last read; empty if the reader no longer finds the poll. */
@@ -155,14 +143,18 @@ public final class PollWatches {
         end();
         key.watcher.deliverPoll(message.build());
       } else if (!poll.equals(sent)) {
+        // Later messages are equal for many readers, which lets them share their JSON.
+        message
+            .setPoll(poll.get())
+            .setRemainingMs(sent.isEmpty() ? (int) Math.max(0, leftMs()) : 0);
         sent = poll;
-        message.setPoll(poll.get()).setRemainingMs((int) Math.max(0, leftMs()));
         key.watcher.deliverPoll(message.build());
       }
     }
 
     private long leftMs() {
-      return PROMISED_MS - TimeUnit.NANOSECONDS.toMillis(services.platform().nanoTime() - startNanos);
+      return PROMISED_MS
+          - TimeUnit.NANOSECONDS.toMillis(services.platform().nanoTime() - startNanos);
     }
 
     private boolean isCurrent() {

@@ -31,9 +31,11 @@ const withoutCounts = poll =>
  *
  * @param {{index: string, poll?: Poll, remainingMs?: number}} watched
  */
-function learnWatched({ index, poll, remainingMs = 0 }) {
+function learnWatched({ index, poll, remainingMs }) {
   if (poll && withoutCounts(poll) === withoutCounts(polls.get(index))) {
-    keepNewest(watchedUntil, index, Date.now() + remainingMs, STATES_MAX);
+    if (remainingMs) {
+      keepNewest(watchedUntil, index, Date.now() + remainingMs, STATES_MAX);
+    }
     polls.put(index, poll);
   } else if (watchedUntil.delete(index)) {
     outdate(index);

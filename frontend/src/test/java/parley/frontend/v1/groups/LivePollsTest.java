@@ -188,7 +188,8 @@ class LivePollsTest {
   void theInboxTellsNotificationsAboutSheetsFromOthers() {
     answer(bob, "choices: 0");
     bob.clearNotifications();
-    WatchStream inbox = bob.watch("with_inbox: true with_sheets: true known_kinds: 'SHEET_CANCELLED'");
+    WatchStream inbox =
+        bob.watch("with_inbox: true with_sheets: true known_kinds: 'SHEET_CANCELLED'");
     ann.post("Hello @bob");
     var mentioned = runUntil(() -> Iterables.getLast(inbox.inboxes()), it -> it.getUnread() == 1);
     assertThat(mentioned.getUpcomingIndex()).isZero();

@@ -1,5 +1,6 @@
-package parley.acceptance.evaluation;
+package parley.acceptance.evaluation.reading;
 
+import com.google.common.collect.Lists;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
@@ -19,19 +20,25 @@ import java.util.stream.IntStream;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.Table;
-import parley.acceptance.evaluation.reading.ProcessorTime;
+import parley.common.config.ProcessKind;
 
 /**
  * Measures the CPU time of three hosts in the first minute in which 300 tabs show one sign-up sheet
  * on Home. Tabs that poll, as at hosts of release 1.5, take turns with tabs whose streams watch.
  * They send what {@code store/scheduler.js} and {@code store/ballot.js} would. For one thread.
  */
-final class SheetTabs {
+public final class SheetTabs {
   private static final int TABS = 300;
+
+  /** The host whose frontend makes way while the accounts are written. */
+  private static final int LOADER = 3;
+
   private static final int TICK_MS = 10;
   private static final int MINUTE_MS = 60_000;
-  private static final int WARM_UP_MS = 6_000;
-  private static final int EMPTY_MS = 6_000;
+  private static final int WARM_UP_MS = 5_000;
+  private static final int CLOSING_MS = 2_000;
+  private static final int EMPTY_MS = 12_000;
+  private static final int ADDED_AT_ONCE = 10;
   private static final int REFRESH_MS = 2_000;
   private static final int ROUND_MS = 29_000;
 
@@ -51,56 +58,56 @@ final class SheetTabs {
     this.isBusy = isBusy;
   }
 
-  static Table run(LocalCluster hosts, boolean isBusy) throws IOException, InterruptedException {
-    hosts.addSettings(HttpMembers.SETTINGS);
+  public static Table run(LocalCluster hosts, boolean isBusy)
+      throws IOException, InterruptedException {
+    hosts.addSettings("web.plaintext=yes", "share.calls=100000", "share.posts=100000");
     hosts.start();
     hosts.awaitServing();
     return new SheetTabs(hosts, isBusy).measure();
   }
 
-  private Table measure() throws InterruptedException {
+  private Table measure() throws IOException, InterruptedException {
     populate();
-    play(true, WARM_UP_MS);
     play(false, WARM_UP_MS);
+    play(true, WARM_UP_MS);
+    Turn polling = play(false, MINUTE_MS);
+    Turn empty = new Turn(false, "");
+    TimeUnit.MILLISECONDS.sleep(CLOSING_MS);
     ProcessorTime before = ProcessorTime.of(hosts);
     TimeUnit.MILLISECONDS.sleep(EMPTY_MS);
-    double empty = coresSince(before);
-    Turn polling = play(false, MINUTE_MS);
+    empty.measure(before, ProcessorTime.of(hosts));
     Turn watching = play(true, MINUTE_MS);
-    Table table = new Table("tabs", "requests", "messages", "cores", "more than without tabs");
-    table.row("none", 0, 0, format(empty), "");
-    for (Turn turn : List.of(polling, watching)) {
+    Table table =
+        new Table("tabs", "requests", "messages", "cores", "of frontends", "above no tabs");
+    for (Turn turn : List.of(empty, polling, watching)) {
       table.row(
-          turn.watches ? "watching" : "polling",
+          turn == empty ? "none" : turn.watches ? "watching" : "polling",
           turn.requests.size(),
           turn.messages.get(),
-          format(turn.cores),
-          format(turn.cores - empty));
+          "%.3f".formatted(turn.cores),
+          "%.3f".formatted(turn.frontendCores),
+          "%.3f".formatted(turn.cores - empty.cores));
     }
     return table;
   }
 
-  private static String format(double cores) {
-    return "%.3f".formatted(cores);
-  }
-
-  private double coresSince(ProcessorTime before) {
-    ProcessorTime now = ProcessorTime.of(hosts);
-    return now.msSince(before, process -> true) / 1_000 / now.secondsSince(before);
-  }
-
-  private void populate() {
-    String password = UUID.randomUUID().toString();
-    for (int first = 0; first < TABS; first += LocalCluster.COUNT) {
-      IntStream.range(first, first + LocalCluster.COUNT)
-          .mapToObj(i -> new Member("member" + i, 1 + i % LocalCluster.COUNT, "").signUp(password))
-          .toList()
-          .forEach(member -> members.add(member.join()));
+  /** Writes the accounts to the log, because hashing their passwords would take minutes. */
+  private void populate() throws IOException, InterruptedException {
+    hosts.killFrontend(LOADER);
+    try (Producer producer = new Producer(hosts.timelineService(hosts.awaitPrimary()))) {
+      producer.register(LOADER);
+      producer.append(IntStream.range(0, TABS).boxed().flatMap(Dataset::signUp).toList());
     }
+    hosts.start(LOADER);
+    hosts.awaitServing();
+    IntStream.range(0, TABS).mapToObj(Member::new).forEach(members::add);
     Member manager = members.get(0);
-    manager.call("POST /v1/groups", "{'user': 'member0', 'group': 'club'}").join();
-    for (Member member : members.subList(1, TABS)) {
-      manager.call("PUT /v1/groups/club/members/" + member.name, "{'user': 'member0'}").join();
+    manager.call("POST /v1/groups", "{'user': 'reader0', 'group': 'club'}").join();
+    for (List<Member> some : Lists.partition(members.subList(1, TABS), ADDED_AT_ONCE)) {
+      some.stream()
+          .map(it -> manager.call("PUT /v1/groups/club/members/" + it.name, "{'user': 'reader0'}"))
+          .toList()
+          .forEach(CompletableFuture::join);
     }
   }
 
@@ -108,7 +115,7 @@ final class SheetTabs {
   private Turn play(boolean watches, int durationMs) throws InterruptedException {
     String post =
         """
-        {'post': {'author': 'member0', 'text': 'Summer party', 'requestId': '%s', 'poll':
+        {'post': {'author': 'reader0', 'text': 'Summer party', 'requestId': '%s', 'poll':
         {'options': ['Yes', 'No', 'Maybe'], 'durationSeconds': 3600, 'sheet': {'names': 'READERS'}}}}
         """
             .formatted(UUID.randomUUID());
@@ -128,7 +135,7 @@ final class SheetTabs {
       }
     }
     turn.requests.forEach(CompletableFuture::join);
-    turn.cores = coresSince(before);
+    turn.measure(before, ProcessorTime.of(hosts));
     int answers = (int) tabs.stream().filter(tab -> tab.hasAnswered).count();
     if (watches) {
       PATIENCE.await(
@@ -144,10 +151,18 @@ final class SheetTabs {
     final List<CompletableFuture<?>> requests = new ArrayList<>();
     final AtomicInteger messages = new AtomicInteger();
     double cores;
+    double frontendCores;
 
     Turn(boolean watches, String sheet) {
       this.watches = watches;
       this.sheet = sheet;
+    }
+
+    void measure(ProcessorTime before, ProcessorTime after) {
+      double ms = 1_000 * after.secondsSince(before);
+      cores = after.msSince(before, process -> true) / ms;
+      frontendCores =
+          after.msSince(before, process -> process.processKind() == ProcessKind.FRONTEND) / ms;
     }
   }
 
@@ -222,11 +237,14 @@ final class SheetTabs {
     public void onNext(String line) {
       isOpen = true;
       if (line.startsWith("data: ") && line.contains("\"watchedPoll\"")) {
-        JsonObject watched = parse(line.substring("data: ".length())).getAsJsonObject("watchedPoll");
+        JsonObject watched =
+            parse(line.substring("data: ".length())).getAsJsonObject("watchedPoll");
         turn.messages.incrementAndGet();
         voters = number(watched.getAsJsonObject("poll"), "voterCount");
-        watchedUntilNanos =
-            System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(number(watched, "remainingMs"));
+        if (watched.has("remainingMs")) {
+          watchedUntilNanos =
+              System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(number(watched, "remainingMs"));
+        }
       }
     }
 
@@ -251,28 +269,17 @@ final class SheetTabs {
     private final int host;
     private final String token;
 
-    Member(String name, int host, String token) {
-      this.name = name;
-      this.host = host;
-      this.token = token;
-    }
-
-    CompletableFuture<Member> signUp(String password) {
-      return call("POST /v1/users", "{'name': '%s', 'password': '%s'}".formatted(name, password))
-          .thenCompose(
-              user ->
-                  call(
-                      "POST /v1/users/" + name + "/tokens",
-                      "{'password': '%s'}".formatted(password)))
-          .thenApply(session -> new Member(name, host, session.get("token").getAsString()));
+    Member(int number) {
+      name = Dataset.name(number);
+      host = 1 + number % LocalCluster.COUNT;
+      token = Dataset.token(number);
     }
 
     HttpRequest.Builder request(String path) {
-      var request =
-          HttpRequest.newBuilder(URI.create("http://" + hosts.web(host) + path))
-              .timeout(Duration.ofSeconds(60))
-              .header("parley-features", "groups");
-      return token.isEmpty() ? request : request.header("authorization", "Bearer " + token);
+      return HttpRequest.newBuilder(URI.create("http://" + hosts.web(host) + path))
+          .timeout(Duration.ofSeconds(60))
+          .header("parley-features", "groups")
+          .header("authorization", "Bearer " + token);
     }
 
     /** Takes JSON with single quotes. */
