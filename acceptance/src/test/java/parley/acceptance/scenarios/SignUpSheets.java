@@ -159,7 +159,7 @@ interface SignUpSheets extends Operated {
       hosts().killFrontend(1);
       answerWith(host, SALAD);
       guest.shows(SALAD, "1 of 5").until("watched.includes('0,1')");
-      host.act("withdraw-answer").confirm();
+      host.act("withdraw-answer");
       guest.shows(SALAD, "0 of 5").until("watched.at(-1) === '0,0'");
       host.act("end-sheet").confirm();
       guest.says(".poll-summary", "Answers are closed.");

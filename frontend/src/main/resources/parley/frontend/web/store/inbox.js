@@ -43,6 +43,8 @@ export const wanted = () => ({ withOwn: true, withBoosts: true, fewerReplies: re
 /**
  * The latest number from the cluster. An `unread` of 100 means 100 or more. `newestIndex` belongs to the newest unread
  * notification. Joins that share a line of the list count once.
+ *
+ * @type {typeof NOTHING & {upcomingIndex?: string}}
  */
 export let inbox = NOTHING;
 
