@@ -429,7 +429,7 @@ test('only a notification about a sheet, a series or a membership causes one rel
   for (const [news, reloads] of [
     [{ newestIndex: '29' }, []],
     [{ newestIndex: '30', upcomingIndex: '30' }, [3]],
-    [{ newestIndex: '0', upcomingIndex: undefined }, []],
+    [{ newestIndex: '0', upcomingIndex: '0' }, []],
   ]) {
     Object.assign(inbox, news);
     changed();

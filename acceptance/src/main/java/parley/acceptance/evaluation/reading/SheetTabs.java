@@ -241,7 +241,7 @@ public final class SheetTabs {
             parse(line.substring("data: ".length())).getAsJsonObject("watchedPoll");
         turn.messages.incrementAndGet();
         voters = number(watched.getAsJsonObject("poll"), "voterCount");
-        if (watched.has("remainingMs")) {
+        if (number(watched, "remainingMs") > 0) {
           watchedUntilNanos =
               System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(number(watched, "remainingMs"));
         }

@@ -133,7 +133,7 @@ async function liveList(group) {
   onChange(
     element,
     () => inbox.upcomingIndex,
-    index => index && job.soon(),
+    index => Number(index) && job.soon(),
   );
   return { element, page };
 }
