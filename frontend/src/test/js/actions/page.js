@@ -43,7 +43,11 @@ export class Page {
     allowFiles(this.tab);
     window.fetch = (address, options) => {
       const response = fetch(address, options);
-      this.browser.requests.at(-1).places = options.method === 'GET' ? [] : placesIn(new Error());
+      const request = this.browser.requests.at(-1);
+      // A probe of a host is not among the requests.
+      if (request?.response === response) {
+        request.places = options.method === 'GET' ? [] : placesIn(new Error());
+      }
       return response;
     };
     this.document.createElement = tag =>

@@ -30,7 +30,10 @@ const ALL_KINDS = { knownKinds: KNOWN_KINDS, withAnnouncements: true };
 async function markRepliesSeen(address, read, newest) {
   if (newest > read) {
     /** @type {{notifications?: Notice[], nextPageToken?: string}} */
-    const { notifications = [], nextPageToken } = await call('GET', address + query({ ...PAGE, pageSize: 100, ...ALL_KINDS }));
+    const { notifications = [], nextPageToken } = await call(
+      'GET',
+      address + query({ ...PAGE, pageSize: 100, ...ALL_KINDS }),
+    );
     const unread = notifications.filter(({ index }) => Number(index) > read);
     const seen =
       unread[unread.findLastIndex(({ kind, index }) => !REPLY_KINDS.includes(kind) || Number(index) > newest) + 1];
