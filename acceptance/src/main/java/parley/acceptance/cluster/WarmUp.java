@@ -19,7 +19,7 @@ public final class WarmUp {
   /** All compilers together use this share of one processor at most when they have finished. */
   private static final double FINISHED_SHARE = 0.06;
 
-  /** Compilers also rest while methods wait for their 65,536th call: see {@code c2.options}. */
+  /** Compilers also rest while methods wait for further calls: see {@code crowd.options}. */
   private static final int QUIET_ROUNDS = 8;
 
   private static final int ROUNDS_MAX = 200;

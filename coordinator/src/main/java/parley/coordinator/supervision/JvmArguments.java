@@ -69,11 +69,17 @@ final class JvmArguments {
   /**
    * Returns the flags that turn the optimizing compiler on. A coordinator has too little work to
    * gain from it.
+   *
+   * @param hadCrowd whether many streams will return to this host's frontend
    */
-  static List<String> compilerFlags(ProcessKind kind, boolean usesC2, Path home) {
-    return usesC2 && kind != ProcessKind.COORDINATOR
-        ? List.of("@" + home.resolve("scripts/jvm/c2.options"))
-        : List.of();
+  static List<String> compilerFlags(ProcessKind kind, boolean usesC2, boolean hadCrowd, Path home) {
+    if (!usesC2 || kind == ProcessKind.COORDINATOR) {
+      return List.of();
+    }
+    String c2 = "@" + home.resolve("scripts/jvm/c2.options");
+    return hadCrowd && kind == ProcessKind.FRONTEND
+        ? List.of(c2, "@" + home.resolve("scripts/jvm/crowd.options"))
+        : List.of(c2);
   }
 
   /** Returns the flags for a process's memory, and for the collector that suits it. */

@@ -1,5 +1,6 @@
 package parley.coordinator.supervision;
 
+import java.nio.file.Files;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -103,7 +104,8 @@ final class Launcher {
     List<String> command = new ArrayList<>();
     command.add(installation.java().toString());
     command.addAll(installation.jvmFlags(files.classes()));
-    command.addAll(JvmArguments.compilerFlags(kind, settings.usesC2(), installation.home()));
+    boolean hadCrowd = Files.exists(arguments.folder().crowd());
+    command.addAll(JvmArguments.compilerFlags(kind, settings.usesC2(), hadCrowd, installation.home()));
     command.addAll(JvmArguments.memoryFlags(kind, settings));
     command.add("-XX:ErrorFile=" + files.crash());
     command.add(installation.homeArgument());

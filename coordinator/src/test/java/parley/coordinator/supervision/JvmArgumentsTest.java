@@ -40,11 +40,20 @@ class JvmArgumentsTest {
     Path home = Path.of("/parley");
     assertThat(Settings.defaults().usesC2()).isTrue();
     for (ProcessKind kind : List.of(ProcessKind.FRONTEND, ProcessKind.TIMELINE_SERVICE)) {
-      assertThat(JvmArguments.compilerFlags(kind, true, home))
+      assertThat(JvmArguments.compilerFlags(kind, true, false, home))
           .containsExactly("@/parley/scripts/jvm/c2.options");
-      assertThat(JvmArguments.compilerFlags(kind, false, home)).isEmpty();
+      assertThat(JvmArguments.compilerFlags(kind, false, true, home)).isEmpty();
     }
-    assertThat(JvmArguments.compilerFlags(ProcessKind.COORDINATOR, true, home)).isEmpty();
+    assertThat(JvmArguments.compilerFlags(ProcessKind.COORDINATOR, true, true, home)).isEmpty();
+  }
+
+  @Test
+  void onlyAFrontendPostponesTheOptimizingCompilerForACrowd() {
+    Path home = Path.of("/parley");
+    assertThat(JvmArguments.compilerFlags(ProcessKind.FRONTEND, true, true, home))
+        .containsExactly("@/parley/scripts/jvm/c2.options", "@/parley/scripts/jvm/crowd.options");
+    assertThat(JvmArguments.compilerFlags(ProcessKind.TIMELINE_SERVICE, true, true, home))
+        .containsExactly("@/parley/scripts/jvm/c2.options");
   }
 
   @Test

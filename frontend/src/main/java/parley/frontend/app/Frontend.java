@@ -492,6 +492,10 @@ public final class Frontend implements AutoCloseable {
         .collect(Collectors.joining("; "));
   }
 
+  boolean hasManyStreams() {
+    return web.filter(Web::hasManyStreams).isPresent();
+  }
+
   Ports ports() {
     return ports;
   }

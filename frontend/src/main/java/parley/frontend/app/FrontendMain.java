@@ -100,6 +100,7 @@ public final class FrontendMain {
       certificate.ifPresent(PublicCertificate::watch);
     }
     process.probedBy(frontend::turn);
+    new CrowdMarker(process.folder().crowd()).start(frontend::hasManyStreams);
     ZooKeeperClient zooKeeper = register(process, host, settings, proof);
     Optional<ServiceAddress> address =
         ServiceAddress.start(process, host, zooKeeper, frontend.serviceSockets());

@@ -56,9 +56,13 @@ final class StreamQueue {
         : actual;
   }
 
+  boolean hasManyStreams() {
+    return streams.get() > FEW_STREAMS_MAX;
+  }
+
   /** Returns whether many streams are open, or a crowd is arriving. */
   boolean hasCrowd() {
-    return streams.get() > FEW_STREAMS_MAX || congestion.isBehind();
+    return hasManyStreams() || congestion.isBehind();
   }
 
   /** To a client without a cursor, status 200 means that the stream has begun. */

@@ -324,6 +324,11 @@ public final class Web implements AutoCloseable {
     return streams.answer(request, serving);
   }
 
+  /** Returns whether over 1,000 live streams are open. Any thread may ask. */
+  public boolean hasManyStreams() {
+    return streams.hasManyStreams();
+  }
+
   boolean hasCrowd() {
     return streams.hasCrowd();
   }

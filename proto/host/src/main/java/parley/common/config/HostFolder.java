@@ -121,6 +121,11 @@ public record HostFolder(Path path) {
     return path.resolve("run");
   }
 
+  /** Returns the empty file that exists while the frontend has, or just had, many streams. */
+  public Path crowd() {
+    return run().resolve("crowd");
+  }
+
   /** Returns the folder with the log files. */
   public Path log() {
     return path.resolve("log");
