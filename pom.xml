@@ -26,7 +26,10 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <!-- For the API and the library, which run inside other people's programs. -->
+    <library.release>17</library.release>
     <!-- The release: the version of all jars and packages. Maven accepts only this name for it. -->
     <revision>1.5</revision>
     <!-- Only for make lint, so that a new JDK's warnings never stop a user's build. -->
@@ -37,7 +40,7 @@
     <!-- Tests are many short programs: compiling them well takes longer than running them.
          With one compiler, the default code cache has 48 MB, which the frontend's tests overflow.
          That compiler hashes slowly, and each key file would be hashed 30,000 times.
-         JDK 25 would warn of the libraries' native and unsafe calls. -->
+         The JVM would warn of the libraries' native and unsafe calls. -->
     <test.jvm>
       -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseTransparentHugePages -Xlog:pagesize=off
       --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow
@@ -63,12 +66,12 @@
     <protobuf.version>4.37.1</protobuf.version>
     <!-- Generated code refuses an older runtime, and programs that use the library may have pinned this one. -->
     <protoc.version>4.36.2</protoc.version>
-    <protobufPlugin.version>3.10.3</protobufPlugin.version> <!-- Later ones need Maven 3.9. -->
+    <protobufPlugin.version>5.1.14</protobufPlugin.version>
     <gson.version>2.15.0</gson.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <lucene.version>9.12.3</lucene.version> <!-- Lucene 10 needs Java 21. -->
-    <agrona.version>2.6.1</agrona.version>
-    <roaringBitmap.version>1.8.0</roaringBitmap.version>
+    <lucene.version>10.6.1</lucene.version>
+    <agrona.version>2.7.2</agrona.version>
+    <roaringBitmap.version>2.0.0</roaringBitmap.version>
     <acme4j.version>4.0.0</acme4j.version>
     <httpclient.version>5.7</httpclient.version>
     <nimbusOidc.version>11.39.1</nimbusOidc.version>
@@ -77,7 +80,7 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
-    <twelvemonkeys.version>3.15.2</twelvemonkeys.version>
+    <twelvemonkeys.version>3.15.3</twelvemonkeys.version>
     <h2.version>2.4.240</h2.version> <!-- Held back: see design/decisions.md. -->
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
@@ -92,19 +95,18 @@
     <progressbar.version>0.10.2</progressbar.version>
     <jackson.version>2.23.1</jackson.version>
     <hdrHistogram.version>2.2.2</hdrHistogram.version>
-    <xchart.version>4.0.3</xchart.version>
+    <xchart.version>4.0.4</xchart.version>
     <vectorGraphics2d.version>0.13</vectorGraphics2d.version>
 
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
-    <ical4j.version>4.4.0</ical4j.version>
+    <ical4j.version>4.5.2</ical4j.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
     <selenium.version>4.55.0</selenium.version>
-    <!-- The last version that runs on JDK 17. -->
-    <errorProne.version>2.42.0</errorProne.version>
-    <googleJavaFormat.version>1.28.0</googleJavaFormat.version>
+    <errorProne.version>2.54.0</errorProne.version>
+    <googleJavaFormat.version>2.0.0</googleJavaFormat.version>
   </properties>
 
   <dependencyManagement>
@@ -464,7 +466,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
       </dependency>
     </dependencies>
@@ -483,13 +485,12 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
-    <!-- The newest Surefire, enforcer and license plugins need Maven 3.9. -->
     <pluginManagement>
       <plugins>
         <plugin>
@@ -527,7 +528,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <groups>${test.tags}</groups>
             <reportsDirectory>${test.reports}</reportsDirectory>
@@ -542,7 +543,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <groups>${test.tags}</groups>
             <reportsDirectory>${test.reports}</reportsDirectory>
@@ -587,11 +588,11 @@
             </execution>
           </executions>
         </plugin>
-        <!-- For make dist. Later versions need a newer Maven. -->
+        <!-- For make dist. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.7.1</version>
+          <version>2.11.1</version>
           <configuration>
             <outputDirectory>${parley.home}/lib</outputDirectory>
             <includedScopes>compile,runtime</includedScopes>
@@ -605,22 +606,21 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobufPlugin.version}</version>
           <configuration>
-            <protocVersion>${protoc.version}</protocVersion>
-            <binaryMavenPlugins>
-              <binaryMavenPlugin>
+            <protoc>${protoc.version}</protoc>
+            <plugins>
+              <plugin kind="binary-maven">
                 <groupId>io.grpc</groupId>
                 <artifactId>protoc-gen-grpc-java</artifactId>
                 <version>${grpc.version}</version>
                 <options>@generated=omit</options>
-              </binaryMavenPlugin>
-            </binaryMavenPlugins>
+              </plugin>
+            </plugins>
           </configuration>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <!-- 3.12.0 refuses to run this formatter on JDK 25. -->
-          <version>3.1.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -640,7 +640,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -649,11 +649,11 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Parley needs JDK 17 or newer to build; point JAVA_HOME at one.</message>
+                  <version>[25,)</version>
+                  <message>Parley needs JDK 25 or newer to build; point JAVA_HOME at one.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
               </rules>
             </configuration>

@@ -27,7 +27,8 @@ if [ ! -e "$home/built-$commit" ]; then
   git archive "$commit" | tar -x -C "$home"
   # skipTests turns Error Prone off, and maven.test.skip the compilation of tests.
   (cd "$home" && MAVEN_OPTS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' \
-    mvn -B -q package -Daether.connector.resumeDownloads=false -DskipTests -Dmaven.test.skip -Dspotless.check.skip -pl '!acceptance' >&2)
+    mvn -B -q package -Daether.connector.resumeDownloads=false -Daether.remoteRepositoryFilter.prefixes=false \
+      -DskipTests -Dmaven.test.skip -Dspotless.check.skip -pl '!acceptance' >&2)
   touch "$home/built-$commit"
 fi
 echo "$home"

@@ -143,7 +143,7 @@
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
-      <version>4.11.1</version>
+      <version>4.14.1</version>
       <scope>test</scope>
       <exclusions>
         <!-- The tests use only its script. -->
@@ -156,7 +156,7 @@
     <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
+      <version>1.1.0</version>
       <scope>test</scope>
       <exclusions>
         <!-- Only for reports in XML. -->

@@ -20,8 +20,8 @@ skip() {
   exit 0
 }
 
-if ! command -v npm >/dev/null || ! node -e 'process.exit(URL.canParse ? 0 : 1)' 2>/dev/null; then
-  skip "The checks of the page need Node.js 18.17 or newer, and npm: apt-get install nodejs npm"
+if ! command -v npm >/dev/null || ! node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null; then
+  skip "The checks of the page need Node.js 26 or newer, with npm: see nodejs.org."
 fi
 
 if ! cmp -s package-lock.json node_modules/.installed; then

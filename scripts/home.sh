@@ -75,7 +75,7 @@ find_program() {
   [[ $home != *:* ]] || die "Java cannot use a folder whose path has a colon: $home; move Parley to another one"
   java=${JAVA_HOME:+$JAVA_HOME/bin/}java
   command -v "$java" >/dev/null \
-    || die "there is no $java; install a Java runtime, 17 or newer, or set JAVA_HOME"
+    || die "there is no $java; install a Java runtime, 25 or newer, or set JAVA_HOME"
   lib=$home/lib
   [[ -d $lib ]] || lib=$home/target/parley/lib
   jars=("$lib/parley-$1"-*.jar)
@@ -110,8 +110,8 @@ find_java() {
   version=$("$java" "${java_options[@]}" -version 2>&1) \
     || die "$java does not start${java_options:+ with PARLEY_JAVA_OPTIONS=$PARLEY_JAVA_OPTIONS}: ${version%%$'\n'*}"
   version=$(sed -n 's/.* version "\([0-9]*\).*/\1/p' <<<"$version")
-  ((${version:-0} >= 17)) \
-    || die "$java is of version ${version:-unknown}; Parley needs 17 or newer, see JAVA_HOME"
+  ((${version:-0} >= 25)) \
+    || die "$java is of version ${version:-unknown}; Parley needs 25 or newer, see JAVA_HOME"
 
   find_archive "${lib%/*}/cache"
   # shellcheck disable=SC2034 # used by the calling script

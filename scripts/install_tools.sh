@@ -19,12 +19,15 @@ need() {
 }
 
 if [[ -n ${JAVA_HOME:-} && ! -x $JAVA_HOME/bin/javac ]]; then
-  say "there is no $JAVA_HOME/bin/javac; set JAVA_HOME to a JDK, 17 or newer, or unset it"
+  say "there is no $JAVA_HOME/bin/javac; set JAVA_HOME to a JDK, 25 or newer, or unset it"
   exit 1
 fi
-need "${JAVA_HOME:+$JAVA_HOME/bin/}javac" default-jdk-headless
+need "${JAVA_HOME:+$JAVA_HOME/bin/}javac" openjdk-25-jdk-headless
 mvn=${MVN:-mvn}
-need "${mvn%% *}" maven
+if ! command -v "${mvn%% *}" >/dev/null; then
+  say "there is no ${mvn%% *}; install Maven 3.10 or newer from maven.apache.org, because Debian's is too old"
+  exit 1
+fi
 indispensable=${#missing[@]}
 target=${1:-build}
 ci=false
@@ -44,10 +47,8 @@ need_server() {
   stop_servers+=" && invoke-rc.d $2 stop && update-rc.d $2 disable"
 }
 
-if [[ $target == test || $target == system || $target == operations ]]; then
-  need node nodejs
-  need npm npm
-  [[ $target == test ]] || need /usr/bin/ffmpeg ffmpeg
+if [[ $target == system || $target == operations ]]; then
+  need /usr/bin/ffmpeg ffmpeg
 fi
 if [[ $target == system || $target == operations || $target == faults ]] && { $ci || [[ $(id -u) == 0 ]]; }; then
   need ip iproute2

@@ -14,6 +14,10 @@
   <name>Parley: library</name>
   <description>The Java client, which reconnects, retries and resumes automatically.</description>
 
+  <properties>
+    <maven.compiler.release>${library.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>parley</groupId>

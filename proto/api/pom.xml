@@ -15,6 +15,7 @@
   <description>The public schemas with their gRPC stubs, and the few helpers that the library shares with hosts.</description>
 
   <properties>
+    <maven.compiler.release>${library.release}</maven.compiler.release>
     <parley.generated>${project.build.directory}/generated-sources/protobuf</parley.generated>
     <parley.descriptors>${project.build.outputDirectory}/parley/proto/descriptors.binpb</parley.descriptors>
   </properties>

@@ -3,7 +3,7 @@
 #
 #   build.sh parley-VERSION.tar.gz [BASE]
 #
-#   BASE   a Debian image. By default, debootstrap creates a current Debian 13, which requires root.
+#   BASE   an image of Debian 13 or newer. By default, debootstrap creates a current Debian 13, which requires root.
 set -euo pipefail
 # shellcheck source=scripts/home.sh
 source "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../home.sh"

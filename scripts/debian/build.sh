@@ -42,7 +42,7 @@ Section: net
 Priority: optional
 Maintainer: Parley <parley@localhost>
 Installed-Size: $(du -sk "$root" | cut -f1)
-Depends: default-jre-headless (>= 2:1.17) | java17-runtime-headless, util-linux, adduser, init-system-helpers
+Depends: openjdk-25-jre-headless | java-runtime-headless (>= 25) | java25-runtime-headless, util-linux, adduser, init-system-helpers
 Recommends: ffmpeg, mount, restic, openssh-client
 Suggests: sudo, iproute2, iputils-arping
 Description: timeline service on three machines that keeps working whatever breaks

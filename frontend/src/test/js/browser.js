@@ -13,14 +13,8 @@ const PAGE = new URL('../../main/resources/parley/frontend/web/', import.meta.ur
 
 export const HOSTS = ['http://one.test', 'http://two.test', 'http://three.test'];
 
-/** Node 18 lacks these. The arrays of tests need them as well as those of tabs. */
-const ARRAY_METHODS = `
-  Array.prototype.toSorted ??= function (order) { return [...this].sort(order); };
-  Array.prototype.toReversed ??= function () { return [...this].reverse(); };`;
-vm.runInThisContext(ARRAY_METHODS);
-
 /** Sets up a tab. Its pauses have no jitter. */
-const PRELUDE = `${ARRAY_METHODS}
+const PRELUDE = `
   globalThis.window = globalThis;
   Math.random = () => 0.5;
   globalThis.CustomEvent = class extends Event {

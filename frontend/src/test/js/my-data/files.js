@@ -8,9 +8,7 @@ class FileReader {
   async readAsText(blob, label) {
     const bytes = Buffer.from(await blob.arrayBuffer());
     const mark = Object.keys(MARKS).find(hex => bytes.toString('hex', 0, 3).startsWith(hex));
-    const decoder = new TextDecoder(MARKS[mark] ?? label);
-    // Unless it streams, Node 20 decodes Windows-1252 as Latin-1.
-    this.result = decoder.decode(bytes, { stream: true }) + decoder.decode();
+    this.result = new TextDecoder(MARKS[mark] ?? label).decode(bytes);
     this.onload();
   }
 }

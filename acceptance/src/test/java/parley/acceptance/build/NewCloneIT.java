@@ -1,5 +1,6 @@
 package parley.acceptance.build;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -13,11 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.RealHosts;
 
-/** Follows README's two commands in a clone of the last commit, on each long-term JDK. */
+/** Follows README's two commands in a clone of the last commit. */
 @Tag("operations")
 class NewCloneIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(40);
-  private static final int NO_JDK = 3;
 
   /** Ends {@code make run} as Ctrl-C does, with a signal to its process group. */
   private static final String COMMANDS =
@@ -40,14 +40,10 @@ class NewCloneIT {
 
   @TempDir private Path folder;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"17", "21", "25"})
-  void bothCommandsWork(String version) throws Exception {
+  @Test
+  void bothCommandsWork() throws Exception {
     Path home = RealHosts.home();
-    CommandRun.Result jdk = run(home.resolve("acceptance/find_jdk.sh").toString(), version);
-    assumeTrue(jdk.status() != NO_JDK || "true".equals(System.getenv("CI")), jdk.errors());
-
-    String javaHome = jdk.orThrow().output().strip();
+    String javaHome = System.getProperty("java.home");
     String output =
         run("bash", "-ec", COMMANDS, "bash", javaHome, home.toString(), folder.toString())
             .orThrow()

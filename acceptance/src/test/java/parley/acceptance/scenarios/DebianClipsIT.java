@@ -16,8 +16,8 @@ import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.RealHosts;
 import parley.acceptance.cluster.TestsInLaboratoryMain;
 
-/** Runs {@code FfmpegConverterTest} with the ffmpeg of each supported Debian. */
-@ExtendWith({DebianImage.Bookworm.class, DebianImage.Trixie.class})
+/** Runs {@code FfmpegConverterTest} with the ffmpeg of Debian 13. */
+@ExtendWith(DebianImage.WithSystemd.class)
 @Tag("operations")
 class DebianClipsIT {
   /** In a changed root, the kernel would refuse the sandbox's user namespace. */
@@ -34,13 +34,8 @@ class DebianClipsIT {
   @TempDir Path folder;
 
   @Test
-  void allSamplesConvertOnDebian12() throws Exception {
-    convertSamples(new DebianImage.Bookworm(), "5.1");
-  }
-
-  @Test
   void allSamplesConvertOnDebian13() throws Exception {
-    convertSamples(new DebianImage.Trixie(), "7.1");
+    convertSamples(new DebianImage.WithSystemd(), "7.1");
   }
 
   private void convertSamples(DebianImage image, String version) throws Exception {

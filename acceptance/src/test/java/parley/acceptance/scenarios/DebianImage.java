@@ -17,32 +17,32 @@ import parley.acceptance.cluster.TestsInLaboratoryMain;
  * which cannot reach Debian's packages.
  */
 abstract sealed class DebianImage implements BeforeAllCallback {
-  /** Debian 12, without an init system. */
-  static final class Bookworm extends DebianImage {
-    Bookworm() {
-      super("bookworm", "", "debootstrap");
+  /** Debian 13, without an init system. */
+  static final class Minimal extends DebianImage {
+    Minimal() {
+      super("minimal", "", "debootstrap");
     }
   }
 
   /** Debian 13, with systemd. */
-  static final class Trixie extends DebianImage {
-    Trixie() {
-      super("trixie", "systemd-sysv", "debootstrap systemd-nspawn");
+  static final class WithSystemd extends DebianImage {
+    WithSystemd() {
+      super("systemd", "systemd-sysv", "debootstrap systemd-nspawn");
     }
   }
 
-  private final String suite;
+  private final String name;
   private final String packages;
   private final String tools;
 
-  private DebianImage(String suite, String packages, String tools) {
-    this.suite = suite;
+  private DebianImage(String name, String packages, String tools) {
+    this.name = name;
     this.packages = packages;
     this.tools = tools;
   }
 
   Path folder() {
-    return RealHosts.home().toAbsolutePath().resolve("target/empty-debian").resolve(suite);
+    return RealHosts.home().toAbsolutePath().resolve("target/empty-debian").resolve(name);
   }
 
   @Override
@@ -58,7 +58,7 @@ abstract sealed class DebianImage implements BeforeAllCallback {
             List.of(
                 RealHosts.home() + "/acceptance/empty_debian.sh",
                 folder.toString(),
-                suite,
+                "trixie",
                 packages),
             folder)
         .awaitSuccess(TIMEOUT);

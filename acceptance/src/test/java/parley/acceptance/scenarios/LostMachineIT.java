@@ -35,7 +35,7 @@ import parley.proto.store.BackupProgress;
 /**
  * Loses a machine under load, and brings its community back on an empty Debian, as backups.md says.
  */
-@ExtendWith(DebianImage.Bookworm.class)
+@ExtendWith(DebianImage.Minimal.class)
 @InLaboratory
 @Tag("operations")
 class LostMachineIT {
@@ -271,7 +271,7 @@ class LostMachineIT {
 
   private DebianMachine machine(int host) throws Exception {
     DebianMachine machine =
-        DebianMachine.create(new DebianImage.Bookworm(), network, host, authority, folder);
+        DebianMachine.create(new DebianImage.Minimal(), network, host, authority, folder);
     machine.addRecord(authority, DOMAIN, machine.address());
     Files.createFile(machine.file(marker(machine)));
     return machine;

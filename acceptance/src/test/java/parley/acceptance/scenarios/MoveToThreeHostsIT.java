@@ -20,7 +20,7 @@ import parley.acceptance.cluster.Network;
  * Follows "Moving to three machines" in design/operators/one-machine.md, with the package, systemd
  * and HTTPS.
  */
-@ExtendWith(DebianImage.Trixie.class)
+@ExtendWith(DebianImage.WithSystemd.class)
 @InLaboratory
 @Tag("operations")
 class MoveToThreeHostsIT {
@@ -79,6 +79,6 @@ class MoveToThreeHostsIT {
 
   private BootedMachine boot(Network network, int host, Pebble authority) throws Exception {
     return BootedMachine.boot(
-        DebianMachine.create(new DebianImage.Trixie(), network, host, authority, folder));
+        DebianMachine.create(new DebianImage.WithSystemd(), network, host, authority, folder));
   }
 }

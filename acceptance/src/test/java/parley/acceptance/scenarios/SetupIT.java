@@ -20,7 +20,7 @@ import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.ProgressWait;
 
 /** From the package on an empty Debian to a parent's first post, with the usual mistakes. */
-@ExtendWith(DebianImage.Bookworm.class)
+@ExtendWith(DebianImage.Minimal.class)
 @InLaboratory
 @Tag("operations")
 class SetupIT {
@@ -35,7 +35,7 @@ class SetupIT {
   void setupLeadsToAParentsFirstPost() throws Exception {
     try (Network network = Network.ofThisProcess();
         Pebble authority = new Pebble(folder, network.address(1))) {
-      machine = DebianMachine.create(new DebianImage.Bookworm(), network, 1, authority, folder);
+      machine = DebianMachine.create(new DebianImage.Minimal(), network, 1, authority, folder);
       authority.start(86_400);
       machine.run("sed -i s/^frontend.port=.*/frontend.port=4055/ /etc/parley/parley.conf");
       assertThat(machine.fail(AS_USER + SETUP + DOMAIN)).contains("sudo parley setup");

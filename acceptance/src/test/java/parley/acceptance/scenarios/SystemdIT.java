@@ -14,7 +14,7 @@ import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.Network;
 
 /** The package's service on Debian 13, with Debian's Java and a real systemd. */
-@ExtendWith(DebianImage.Trixie.class)
+@ExtendWith(DebianImage.WithSystemd.class)
 @InLaboratory
 @Tag("operations")
 class SystemdIT {
@@ -27,11 +27,11 @@ class SystemdIT {
     try (Network network = Network.ofThisProcess();
         Pebble authority = new Pebble(folder, network.address(1))) {
       DebianMachine disk =
-          DebianMachine.create(new DebianImage.Trixie(), network, 1, authority, folder);
+          DebianMachine.create(new DebianImage.WithSystemd(), network, 1, authority, folder);
       authority.start(86_400);
       disk.addRecord(authority, DOMAIN, disk.address());
       try (BootedMachine machine = BootedMachine.boot(disk)) {
-        assertThat(machine.run("java --version")).startsWith("openjdk 21");
+        assertThat(machine.run("java --version")).startsWith("openjdk 25");
         machine.run("parley setup --administrator alice --domain " + DOMAIN);
         machine.run("echo long-enough | parley account ben");
         convertsConfined(machine);

@@ -28,9 +28,6 @@ record Installation(
     Optional<ClassArchive> classArchive) {
   private static final String HOME_PROPERTY = "parley.home";
 
-  /** The first JDK that warns of VFORK, and asks for FORK in its place. */
-  private static final int JDK_WITHOUT_VFORK = 25;
-
   /**
    * Returns the installation from which this process was started.
    *
@@ -74,19 +71,8 @@ record Installation(
    */
   List<String> jvmFlags(Path classList) {
     List<String> flags = new ArrayList<>(fixedFlags);
-    flags.add("-Djdk.lang.Process.launchMechanism=" + launchMechanism());
     classArchive.ifPresent(archive -> flags.addAll(archive.flags(classList)));
     return flags;
-  }
-
-  /**
-   * Returns how a service starts other processes: without the JDK's program {@code jspawnhelper}.
-   * That program refuses to work for a JVM of another version. So after an update of Java, the
-   * running processes could no longer restart any other.
-   */
-  private static String launchMechanism() {
-    // FORK copies the tables of a large heap, which takes 0.1 s. VFORK takes less than 1 ms.
-    return Runtime.version().feature() < JDK_WITHOUT_VFORK ? "VFORK" : "FORK";
   }
 
   Path commandScript() {
