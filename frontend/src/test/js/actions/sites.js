@@ -23,7 +23,7 @@ const SITE =
 /** Returns the arguments of the call that begins at an offset. */
 function argumentsAt(source, offset) {
   let end = source.indexOf('(', offset);
-  for (let depth = 1; depth; ) {
+  for (let depth = 1; depth;) {
     depth += { '(': 1, ')': -1 }[source[++end]] ?? 0;
   }
   return source.slice(offset, end + 1);

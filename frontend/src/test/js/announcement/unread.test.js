@@ -11,7 +11,7 @@ async function open(first) {
   const page = { browser, ...(await browser.open().load('features/announcement/unread.js')) };
   page.learn = async list => {
     page.refreshAnnouncements();
-    for (await settle(); browser.requests.length; ) {
+    for (await settle(); browser.requests.length;) {
       const request = browser.requests.shift();
       await request.answer(request.url.pathname === '/v1/announcements' ? list : { standing: 'MEMBER' });
     }

@@ -53,7 +53,7 @@ export class OpenHome {
   }
 
   async #serve() {
-    for (await settle(); this.browser.requests.length; ) {
+    for (await settle(); this.browser.requests.length;) {
       const request = this.browser.requests.shift();
       if (request.url.pathname.endsWith('/events')) {
         this.streams.push(request);

@@ -63,7 +63,7 @@ export class IdleTab {
         this.cursor += Number(this.isBusy);
         await this.stream?.emit(`id: ${this.cursor}\ndata: {}\n\n`);
       }
-      for (await settle(); this.browser.requests.length; ) {
+      for (await settle(); this.browser.requests.length;) {
         const request = this.browser.requests.shift();
         const name = request.url.pathname.split('/').at(-1);
         counts[name] = (counts[name] ?? 0) + 1;

@@ -18,12 +18,11 @@ class PageFoldersTest {
         Files.list(Release.REPOSITORY.resolve("frontend/src/main/resources/parley/frontend/web"))) {
       assertThat(files.filter(Files::isDirectory).map(Path::getFileName))
           .isNotEmpty()
-          .allSatisfy(
-              folder ->
-                  assertThat(routes)
-                      .filteredOn(route -> route.contains(" /" + folder + "/"))
-                      .as("routes that hide the folder %s; give it another name", folder)
-                      .isEmpty());
+          .allSatisfy(folder ->
+              assertThat(routes)
+                  .filteredOn(route -> route.contains(" /" + folder + "/"))
+                  .as("routes that hide the folder %s; give it another name", folder)
+                  .isEmpty());
     }
   }
 }

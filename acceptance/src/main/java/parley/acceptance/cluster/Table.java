@@ -94,9 +94,8 @@ public final class Table {
   @Override
   public String toString() {
     return rows.stream()
-        .map(
-            row ->
-                Arrays.stream(row).map(Table::show).collect(Collectors.joining(" | ", "| ", " |")))
+        .map(row ->
+            Arrays.stream(row).map(Table::show).collect(Collectors.joining(" | ", "| ", " |")))
         .collect(Collectors.joining("\n", "", "\n"));
   }
 }

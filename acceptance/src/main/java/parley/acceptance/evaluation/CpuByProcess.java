@@ -31,11 +31,10 @@ final class CpuByProcess {
     Map<String, Duration> before = totals();
     PauseMeter writes = load.run();
     totals()
-        .forEach(
-            (name, total) ->
-                microsByTurn
-                    .computeIfAbsent(name, first -> new HashMap<>())
-                    .put(turn, total.minus(before.get(name)).toNanos() / 1e3 / writes.count()));
+        .forEach((name, total) ->
+            microsByTurn
+                .computeIfAbsent(name, first -> new HashMap<>())
+                .put(turn, total.minus(before.get(name)).toNanos() / 1e3 / writes.count()));
     return writes;
   }
 

@@ -152,11 +152,10 @@ final class EvaluationMain implements Callable<Integer> {
   public static void main(String[] args) {
     System.exit(
         new CommandLine(new EvaluationMain())
-            .setExecutionExceptionHandler(
-                (e, command, parsed) -> {
-                  command.getErr().println("evaluation: " + e.getMessage());
-                  return 1;
-                })
+            .setExecutionExceptionHandler((e, command, parsed) -> {
+              command.getErr().println("evaluation: " + e.getMessage());
+              return 1;
+            })
             .execute(args));
   }
 

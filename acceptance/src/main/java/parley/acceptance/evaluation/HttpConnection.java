@@ -82,14 +82,13 @@ final class HttpConnection {
       connected = connect();
     }
     Channel channel = connected.channel();
-    connected.addListener(
-        result -> {
-          if (result.isSuccess()) {
-            channel.writeAndFlush(request, channel.voidPromise());
-          } else {
-            response.completeExceptionally(result.cause());
-          }
-        });
+    connected.addListener(result -> {
+      if (result.isSuccess()) {
+        channel.writeAndFlush(request, channel.voidPromise());
+      } else {
+        response.completeExceptionally(result.cause());
+      }
+    });
   }
 
   private ChannelFuture connect() {
@@ -109,12 +108,11 @@ final class HttpConnection {
                         new Responses());
                 channel
                     .closeFuture()
-                    .addListener(
-                        closed -> {
-                          connected = null;
-                          pending.completeExceptionally(
-                              new IOException("the connection to " + server + " closed"));
-                        });
+                    .addListener(closed -> {
+                      connected = null;
+                      pending.completeExceptionally(
+                          new IOException("the connection to " + server + " closed"));
+                    });
               }
             })
         .connect(server.host(), server.port());

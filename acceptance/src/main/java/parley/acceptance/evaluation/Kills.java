@@ -77,18 +77,15 @@ final class Kills {
                 "when a post was due, ms after the kill",
                 "until the last follower had it, ms")
             .linearX();
-    all.forEach(
-        (victim, runs) -> {
-          List<Double> longest = runs.stream().map(run -> run.delays.delayMs(1)).toList();
-          table.row(
-              victim.words,
-              new Table.Spread(runs.stream().map(run -> run.delays.seconds()).toList()),
-              new Table.Spread(longest),
-              runs.stream()
-                  .map(run -> "%,d".formatted(run.lost))
-                  .collect(Collectors.joining(", ")));
-          drawOn(plot, victim, runs);
-        });
+    all.forEach((victim, runs) -> {
+      List<Double> longest = runs.stream().map(run -> run.delays.delayMs(1)).toList();
+      table.row(
+          victim.words,
+          new Table.Spread(runs.stream().map(run -> run.delays.seconds()).toList()),
+          new Table.Spread(longest),
+          runs.stream().map(run -> "%,d".formatted(run.lost)).collect(Collectors.joining(", ")));
+      drawOn(plot, victim, runs);
+    });
     report.add("kills", table, plot);
   }
 
@@ -136,12 +133,11 @@ final class Kills {
       delays.add(
           Table.median(
               runs.stream()
-                  .map(
-                      run ->
-                          run.delays.delayMs(
-                              1,
-                              run.killedAt + after * 1_000_000L,
-                              run.killedAt + (after + BUCKET_MS) * 1_000_000L))
+                  .map(run ->
+                      run.delays.delayMs(
+                          1,
+                          run.killedAt + after * 1_000_000L,
+                          run.killedAt + (after + BUCKET_MS) * 1_000_000L))
                   .toList()));
     }
     plot.line(victim.words, moments, delays);

@@ -64,16 +64,15 @@ final class Writers {
     } catch (Exception e) {
       written = CompletableFuture.failedFuture(e);
     }
-    written.whenComplete(
-        (done, why) -> {
-          if (why == null) {
-            safe.beat(System.nanoTime(), due);
-            next.run();
-          } else {
-            failure.set(why);
-            left.countDown();
-          }
-        });
+    written.whenComplete((done, why) -> {
+      if (why == null) {
+        safe.beat(System.nanoTime(), due);
+        next.run();
+      } else {
+        failure.set(why);
+        left.countDown();
+      }
+    });
   }
 
   private PauseMeter finish() throws IOException, InterruptedException {

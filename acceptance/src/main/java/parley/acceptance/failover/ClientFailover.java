@@ -134,11 +134,10 @@ public final class ClientFailover {
         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     trial
         .clients()
-        .forEach(
-            (name, client) ->
-                progress.say(
-                    "  %-12s %s %s",
-                    name, longestWait(List.of(trial), name), HashMultiset.create(client.errors())));
+        .forEach((name, client) ->
+            progress.say(
+                "  %-12s %s %s",
+                name, longestWait(List.of(trial), name), HashMultiset.create(client.errors())));
     return trial;
   }
 
@@ -154,23 +153,21 @@ public final class ClientFailover {
             "posts",
             "duplicates",
             "lost");
-    cells.forEach(
-        (cell, trials) -> {
-          for (String name : trials.get(0).clients().keySet()) {
-            List<Experience> runs =
-                trials.stream().map(trial -> trial.clients().get(name)).toList();
-            table.row(
-                cell.id(),
-                name,
-                runs.size(),
-                longestWait(trials, name),
-                runs.stream().mapToInt(run -> run.errors().size()).sum(),
-                runs.stream().mapToInt(Experience::hung).sum(),
-                runs.stream().mapToInt(Experience::posts).sum(),
-                runs.stream().mapToInt(run -> run.duplicates(stored)).sum(),
-                runs.stream().mapToInt(run -> run.lost(stored)).sum());
-          }
-        });
+    cells.forEach((cell, trials) -> {
+      for (String name : trials.get(0).clients().keySet()) {
+        List<Experience> runs = trials.stream().map(trial -> trial.clients().get(name)).toList();
+        table.row(
+            cell.id(),
+            name,
+            runs.size(),
+            longestWait(trials, name),
+            runs.stream().mapToInt(run -> run.errors().size()).sum(),
+            runs.stream().mapToInt(Experience::hung).sum(),
+            runs.stream().mapToInt(Experience::posts).sum(),
+            runs.stream().mapToInt(run -> run.duplicates(stored)).sum(),
+            runs.stream().mapToInt(run -> run.lost(stored)).sum());
+      }
+    });
     return table;
   }
 

@@ -110,14 +110,13 @@ public final class Judge {
     HostLog log = new HostLog("the first reader");
     AtomicInteger reader = new AtomicInteger();
     HistoryFile.read(historyFile)
-        .tell(
-            event -> {
-              if (event instanceof Event.Shown post && isOf(reader, post.stream())) {
-                log.add(log.size() + 1, post.author(), PostText.of(post.number()));
-              } else if (event instanceof Event.Delivered post && isOf(reader, post.stream())) {
-                log.add(log.size() + 1, post.author(), PostText.of(post.number()));
-              }
-            });
+        .tell(event -> {
+          if (event instanceof Event.Shown post && isOf(reader, post.stream())) {
+            log.add(log.size() + 1, post.author(), PostText.of(post.number()));
+          } else if (event instanceof Event.Delivered post && isOf(reader, post.stream())) {
+            log.add(log.size() + 1, post.author(), PostText.of(post.number()));
+          }
+        });
     return new HistoryCheck(SHOWN_MAX).check(HistoryFile.read(historyFile), List.of(log));
   }
 

@@ -151,10 +151,9 @@ public final class UserPlans {
   private static Pace bursts(Random random) {
     return Pace.of(
         LongStream.generate(() -> BURST_REST_MIN_NANOS + random.nextLong(BURST_REST_MIN_NANOS))
-            .flatMap(
-                rest ->
-                    LongStream.concat(
-                        LongStream.of(rest),
-                        LongStream.range(0, random.nextInt(BURST_POSTS_MAX)).map(post -> 0))));
+            .flatMap(rest ->
+                LongStream.concat(
+                    LongStream.of(rest),
+                    LongStream.range(0, random.nextInt(BURST_POSTS_MAX)).map(post -> 0))));
   }
 }

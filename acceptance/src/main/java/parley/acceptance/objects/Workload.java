@@ -303,14 +303,12 @@ public final class Workload {
   /** Describes the first anomaly of each field. Each text begins with the model and the field. */
   public List<String> anomalies() {
     List<String> anomalies = new ArrayList<>();
-    registers.forEach(
-        (field, register) ->
-            register
-                .anomaly()
-                .ifPresent(
-                    found ->
-                        anomalies.add(
-                            "%s %s is not linearizable:%s".formatted(model.name(), field, found))));
+    registers.forEach((field, register) ->
+        register
+            .anomaly()
+            .ifPresent(found ->
+                anomalies.add(
+                    "%s %s is not linearizable:%s".formatted(model.name(), field, found))));
     return anomalies;
   }
 

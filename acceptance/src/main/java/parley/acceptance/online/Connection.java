@@ -44,14 +44,13 @@ abstract class Connection extends SimpleChannelInboundHandler<Object> {
   final void connect(InetSocketAddress remote, InetSocketAddress local) {
     channel
         .connect(remote, local)
-        .addListener(
-            result -> {
-              if (result.isSuccess()) {
-                tell(Listener::onConnected);
-              } else {
-                close("no connection");
-              }
-            });
+        .addListener(result -> {
+          if (result.isSuccess()) {
+            tell(Listener::onConnected);
+          } else {
+            close("no connection");
+          }
+        });
   }
 
   final void tell(Consumer<Listener> event) {

@@ -98,11 +98,10 @@ final class Campaign {
       violations.addAll(load.finish(PATIENCE));
       violations.addAll(processCounter.violations());
     }
-    growth.ifPresent(
-        watched -> {
-          System.out.println(watched.table());
-          violations.addAll(watched.violations());
-        });
+    growth.ifPresent(watched -> {
+      System.out.println(watched.table());
+      violations.addAll(watched.violations());
+    });
     violations.addAll(chains.restore());
     progress.say("judging the history");
     Findings findings =

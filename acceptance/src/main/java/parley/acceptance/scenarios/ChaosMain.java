@@ -78,11 +78,10 @@ final class ChaosMain implements Callable<Integer> {
     System.exit(
         new CommandLine(new ChaosMain())
             .setCaseInsensitiveEnumValuesAllowed(true)
-            .setExecutionExceptionHandler(
-                (e, command, parsed) -> {
-                  command.getErr().println("chaos: " + e);
-                  return 1;
-                })
+            .setExecutionExceptionHandler((e, command, parsed) -> {
+              command.getErr().println("chaos: " + e);
+              return 1;
+            })
             .execute(args));
   }
 

@@ -42,15 +42,13 @@ final class CostTable {
             "library with",
             "back",
             "");
-    rows.forEach(
-        (name, all) -> {
-          List<Object> row = new ArrayList<>(List.of(name, all.size()));
-          FIGURES.forEach(
-              figure ->
-                  row.add(new Table.Spread(all.stream().map(figure::applyAsDouble).toList())));
-          row.add(remarks.getOrDefault(name, ""));
-          table.row(row.toArray());
-        });
+    rows.forEach((name, all) -> {
+      List<Object> row = new ArrayList<>(List.of(name, all.size()));
+      FIGURES.forEach(
+          figure -> row.add(new Table.Spread(all.stream().map(figure::applyAsDouble).toList())));
+      row.add(remarks.getOrDefault(name, ""));
+      table.row(row.toArray());
+    });
     return table.toString();
   }
 }

@@ -139,11 +139,10 @@ public final class FaultCosts {
 
   private boolean isChosen(String id) {
     return chosen.stream()
-        .anyMatch(
-            name ->
-                name.endsWith("*")
-                    ? id.startsWith(name.substring(0, name.length() - 1))
-                    : id.equals(name));
+        .anyMatch(name ->
+            name.endsWith("*")
+                ? id.startsWith(name.substring(0, name.length() - 1))
+                : id.equals(name));
   }
 
   // Until one goes wrong, or the hosts hold so much that reading it takes long.

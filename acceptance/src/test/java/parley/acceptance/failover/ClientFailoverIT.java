@@ -42,11 +42,10 @@ class ClientFailoverIT {
         Multiset<String> stored = deployment.storedTexts();
         assertThat(clients)
             .hasSize(10)
-            .allSatisfy(
-                client -> {
-                  assertThat(client.posts()).as("acknowledged posts").isPositive();
-                  assertThat(client.lost(stored)).as("lost posts").isZero();
-                });
+            .allSatisfy(client -> {
+              assertThat(client.posts()).as("acknowledged posts").isPositive();
+              assertThat(client.lost(stored)).as("lost posts").isZero();
+            });
         // Whether the script exits within its second depends on the machine. make faults checks
         // that.
         assertThat(deployment.processes().violations())

@@ -114,10 +114,8 @@ class LoadTest {
     assertSeen(
         Fault.REORDERED,
         LIBRARY_USER,
-        acknowledging(
-            index ->
-                CompletableFuture.completedFuture(
-                    posts.getAndIncrement() > 0 ? index : index - 1)));
+        acknowledging(index ->
+            CompletableFuture.completedFuture(posts.getAndIncrement() > 0 ? index : index - 1)));
   }
 
   @Test
@@ -127,11 +125,10 @@ class LoadTest {
         assertSeen(
             Fault.BROKEN,
             LIBRARY_USER,
-            acknowledging(
-                index ->
-                    posts.getAndIncrement() > 0
-                        ? CompletableFuture.completedFuture(index)
-                        : CompletableFuture.failedFuture(new IllegalStateException("no luck"))));
+            acknowledging(index ->
+                posts.getAndIncrement() > 0
+                    ? CompletableFuture.completedFuture(index)
+                    : CompletableFuture.failedFuture(new IllegalStateException("no luck"))));
     assertThat(findings.verdict().examples())
         .anyMatch(example -> example.contains("post 0 failed") && example.contains("no luck"));
   }

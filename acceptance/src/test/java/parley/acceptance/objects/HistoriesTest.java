@@ -108,13 +108,12 @@ class HistoriesTest {
 
     Optional<Workload> found =
         LongStream.range(SEED, SEED + 6)
-            .mapToObj(
-                seed ->
-                    play(
-                        model,
-                        FakeStore::ignorePreconditions,
-                        seed,
-                        (workload, rounds) -> hasAnomaly.test(workload)))
+            .mapToObj(seed ->
+                play(
+                    model,
+                    FakeStore::ignorePreconditions,
+                    seed,
+                    (workload, rounds) -> hasAnomaly.test(workload)))
             .filter(hasAnomaly)
             .findFirst();
 
@@ -152,13 +151,12 @@ class HistoriesTest {
     Set<String> read =
         model.rows(Model.Kind.GET).stream().map(Model.Row::field).collect(Collectors.toSet());
     return model.rows().stream()
-        .filter(
-            row ->
-                switch (row.kind()) {
-                  case ONCE, FRESH -> false;
-                  case SET, STEP -> read.contains(row.field());
-                  case GET, REVOKE -> true;
-                });
+        .filter(row ->
+            switch (row.kind()) {
+              case ONCE, FRESH -> false;
+              case SET, STEP -> read.contains(row.field());
+              case GET, REVOKE -> true;
+            });
   }
 
   /** A fixed name in a path takes precedence over a variable. */

@@ -129,22 +129,21 @@ interface AppsOfMembers extends Apps {
   default void aCommandLineServesAMemberUntilTheSuspension(@TempDir Path folder) throws Throwable {
     newUser("toot-member");
     newUser("toot-rude");
-    whileClosed(
-        () -> {
-          String member = signInToot("toot-member", 1, folder);
-          String rude = signInToot("toot-rude", 2, folder);
-          assertThat(Apps.run(rude + "instance --disable-https " + hosts().web(3), folder))
-              .contains("Class 3b", "2. No insults");
-          Apps.run(member + "follow toot-rude", folder);
-          Apps.run(rude + "post 'Only for members'", folder);
-          assertThat(Apps.run(member + "timeline --once", folder)).contains("Only for members");
-          Apps.run(member + "block toot-rude", folder);
-          assertThat(refusal(rude + "whois toot-member", folder)).contains("Account not found");
+    whileClosed(() -> {
+      String member = signInToot("toot-member", 1, folder);
+      String rude = signInToot("toot-rude", 2, folder);
+      assertThat(Apps.run(rude + "instance --disable-https " + hosts().web(3), folder))
+          .contains("Class 3b", "2. No insults");
+      Apps.run(member + "follow toot-rude", folder);
+      Apps.run(rude + "post 'Only for members'", folder);
+      assertThat(Apps.run(member + "timeline --once", folder)).contains("Only for members");
+      Apps.run(member + "block toot-rude", folder);
+      assertThat(refusal(rude + "whois toot-member", folder)).contains("Account not found");
 
-          operate("PUT /v1/users/toot-rude/standing", "{\"standing\": \"SUSPENDED\"}");
-          assertThat(refusal(rude + "timeline --once --public", folder))
-              .contains("only members can read here");
-        });
+      operate("PUT /v1/users/toot-rude/standing", "{\"standing\": \"SUSPENDED\"}");
+      assertThat(refusal(rude + "timeline --once --public", folder))
+          .contains("only members can read here");
+    });
   }
 
   @Test

@@ -765,10 +765,8 @@ return arguments[0]
   .map(([query]) => escape(query));
 """,
                   queries.stream()
-                      .map(
-                          query ->
-                              List.of(
-                                  query, String.join("|", SearchQuery.parse(query, true).terms())))
+                      .map(query ->
+                          List.of(query, String.join("|", SearchQuery.parse(query, true).terms())))
                       .toList()))
           .isEqualTo(List.of());
     }

@@ -91,11 +91,9 @@ class CommunityIT extends SharedHosts {
     ServiceProcess primary = hosts.running(ProcessKind.TIMELINE_SERVICE, hosts.awaitPrimary());
     List<CompletableFuture<Status.Code>> attempts =
         IntStream.range(0, 10)
-            .mapToObj(
-                i ->
-                    CompletableFuture.supplyAsync(
-                        () -> code(() -> signUp(stranger(1 + i % 3), guest + i, link)),
-                        SIDE_BY_SIDE))
+            .mapToObj(i ->
+                CompletableFuture.supplyAsync(
+                    () -> code(() -> signUp(stranger(1 + i % 3), guest + i, link)), SIDE_BY_SIDE))
             .toList();
     if (answersBefore > 0) {
       CompletableFuture.anyOf(attempts.toArray(CompletableFuture<?>[]::new)).join();
@@ -183,10 +181,9 @@ class CommunityIT extends SharedHosts {
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
       int here = host;
       assertThat(
-              code(
-                  () ->
-                      stranger(here)
-                          .listPublicTimeline(ListPublicTimelineRequest.getDefaultInstance())))
+              code(() ->
+                  stranger(here)
+                      .listPublicTimeline(ListPublicTimelineRequest.getDefaultInstance())))
           .isEqualTo(Status.Code.UNAUTHENTICATED);
       assertThatThrownBy(() -> signIn(stranger(here), "dora")).hasMessageContaining("suspended");
       assertThat(

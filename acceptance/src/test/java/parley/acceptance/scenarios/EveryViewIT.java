@@ -314,11 +314,10 @@ class EveryViewIT extends SingleHost {
   private void changeOwnPost() throws Exception {
     likeAsCem();
     text = "Moved concert " + serial;
-    asAnn(
-        () -> {
-          ann.tap(button("edit")).fill("[data-edit] [name=text]", text + " #music").act("save");
-          ann.lacks("[data-edit]");
-        });
+    asAnn(() -> {
+      ann.tap(button("edit")).fill("[data-edit] [name=text]", text + " #music").act("save");
+      ann.lacks("[data-edit]");
+    });
     expect("Ann edits it", true);
     asAnn(() -> ann.tap(button("remove")).confirm());
     expect("Ann deletes it", false);

@@ -195,9 +195,8 @@ interface LastPlaces extends Scenario {
           .getStartTimeBuilder()
           .setSeconds(Instant.now().plus(3, ChronoUnit.DAYS).getEpochSecond());
       IntStream.range(0, SERIES)
-          .mapToObj(
-              i ->
-                  request.setPost(request.getPost().toBuilder().setRequestId("series" + i)).build())
+          .mapToObj(i ->
+              request.setPost(request.getPost().toBuilder().setRequestId("series" + i)).build())
           .toList()
           .parallelStream()
           .forEach(one -> season.call().createSeries(one));

@@ -255,10 +255,8 @@ class LostMachineIT {
             () -> {
               List<ProcessHandle> running =
                   ProcessHandle.allProcesses()
-                      .filter(
-                          process ->
-                              Files.exists(
-                                  Path.of("/proc/" + process.pid(), "root", marker(machine))))
+                      .filter(process ->
+                          Files.exists(Path.of("/proc/" + process.pid(), "root", marker(machine))))
                       .toList();
               running.forEach(ProcessHandle::destroyForcibly);
               return running.isEmpty();

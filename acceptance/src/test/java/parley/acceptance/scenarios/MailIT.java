@@ -169,9 +169,8 @@ class MailIT {
     call(ann -> ann.sendEmailCode(request.setPassword(PASSWORD).build()));
     awaitMails(List.of(address));
     String code = find("(\\d{8})", server.mailsTo(address).get(0));
-    call(
-        ann ->
-            ann.verifyEmail(VerifyEmailRequest.newBuilder().setUser("ann").setCode(code).build()));
+    call(ann ->
+        ann.verifyEmail(VerifyEmailRequest.newBuilder().setUser("ann").setCode(code).build()));
     assertThat(filesWith(address)).isNotEmpty();
 
     call(ann -> ann.deleteEmail(DeleteEmailRequest.newBuilder().setUser("ann").build()));
@@ -186,13 +185,12 @@ class MailIT {
   private void holdReplyTo(int number) {
     AtomicInteger count = new AtomicInteger();
     List<Received> earlier = server.mails();
-    server.beforeReply(
-        mail -> {
-          if (!earlier.contains(mail) && count.incrementAndGet() == number) {
-            heldMail.complete(mail);
-            reply.join();
-          }
-        });
+    server.beforeReply(mail -> {
+      if (!earlier.contains(mail) && count.incrementAndGet() == number) {
+        heldMail.complete(mail);
+        reply.join();
+      }
+    });
   }
 
   private Received awaitHeldMail() {

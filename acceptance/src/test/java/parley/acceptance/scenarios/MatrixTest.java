@@ -30,13 +30,12 @@ class MatrixTest {
   void everyKindOfProcessIsHit(Kind kind) {
     List<Victim> victims =
         played()
-            .flatMap(
-                cell ->
-                    fault(cell) instanceof Fault.Single one && one.kind() == kind
-                        ? Stream.of(
-                            new Victim(
-                                one.process(), one.host(), cell.clientsAt().contains(one.host())))
-                        : Stream.empty())
+            .flatMap(cell ->
+                fault(cell) instanceof Fault.Single one && one.kind() == kind
+                    ? Stream.of(
+                        new Victim(
+                            one.process(), one.host(), cell.clientsAt().contains(one.host())))
+                    : Stream.empty())
             .toList();
     assertThat(victims)
         .contains(

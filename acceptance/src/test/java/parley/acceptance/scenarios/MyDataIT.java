@@ -112,9 +112,8 @@ class MyDataIT {
             "the browser has saved the archive",
             () ->
                 Stream.of(downloads.toFile().listFiles())
-                    .filter(
-                        file ->
-                            file.getName().matches("parley-ann-[\\d-]+\\.zip") && file.length() > 0)
+                    .filter(file ->
+                        file.getName().matches("parley-ann-[\\d-]+\\.zip") && file.length() > 0)
                     .findFirst());
     try (FileSystem zip = FileSystems.newFileSystem(saved.toPath())) {
       for (String file : FILES) {

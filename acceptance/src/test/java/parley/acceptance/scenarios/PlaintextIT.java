@@ -199,15 +199,14 @@ class PlaintextIT {
     SSLParameters parameters = proxy.getSSLParameters();
     parameters.setApplicationProtocols(new String[] {"h2"});
     proxy.setSSLParameters(parameters);
-    untilClosed(
-        () -> {
-          while (!proxy.isClosed()) {
-            Socket client = proxy.accept();
-            Socket host = new Socket(frontend.host(), frontend.port());
-            untilClosed(() -> pass(client, host));
-            untilClosed(() -> pass(host, client));
-          }
-        });
+    untilClosed(() -> {
+      while (!proxy.isClosed()) {
+        Socket client = proxy.accept();
+        Socket host = new Socket(frontend.host(), frontend.port());
+        untilClosed(() -> pass(client, host));
+        untilClosed(() -> pass(host, client));
+      }
+    });
     return proxy;
   }
 
@@ -224,14 +223,13 @@ class PlaintextIT {
 
   private static void untilClosed(SocketWork work) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                work.run();
-              } catch (IOException closed) {
-                // If this was too early, the client's call fails.
-              }
-            });
+        new Thread(() -> {
+          try {
+            work.run();
+          } catch (IOException closed) {
+            // If this was too early, the client's call fails.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

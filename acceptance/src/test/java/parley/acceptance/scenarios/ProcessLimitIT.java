@@ -78,10 +78,9 @@ class ProcessLimitIT {
     assertThat(hosts.startedProcesses())
         .filteredOn(process -> process.pid() == pid(ProcessKind.FRONTEND, 3))
         .singleElement()
-        .satisfies(
-            frontend ->
-                assertThat(frontend.command())
-                    .anyMatch(word -> word.startsWith("-XX:SharedArchiveFile=")));
+        .satisfies(frontend ->
+            assertThat(frontend.command())
+                .anyMatch(word -> word.startsWith("-XX:SharedArchiveFile=")));
     requireAtMostTen("healing");
 
     hosts.stop();

@@ -130,11 +130,10 @@ class PushIT {
     awaitRung(all, announcement);
     Duration announcing = Duration.ofNanos(System.nanoTime() - begunNanos);
 
-    mentions.forEach(
-        (user, indexes) -> {
-          indexes.add(announcement);
-          phones.get(user).forEach(phone -> assertThat(ids(phone)).hasSameElementsAs(indexes));
-        });
+    mentions.forEach((user, indexes) -> {
+      indexes.add(announcement);
+      phones.get(user).forEach(phone -> assertThat(ids(phone)).hasSameElementsAs(indexes));
+    });
     int wanted = KILLS * MENTIONS_PER_KILL * PHONES_EACH + all.size();
     int again = all.stream().mapToInt(phone -> phone.rings().size()).sum() - wanted;
     System.out.printf(

@@ -75,10 +75,8 @@ interface Recoveries extends Scenario {
     assertThat(restored).startsWith("before").doesNotContain("lost");
     assertThat(posted).startsWith(restored.toArray(String[]::new));
     try (ParleyClient client = ParleyClient.connect(hosts().frontends())) {
-      assertThatThrownBy(
-              () ->
-                  ParleyClient.await(
-                      client.watch("keeper", Optional.of(cursor), post -> {}).started()))
+      assertThatThrownBy(() ->
+              ParleyClient.await(client.watch("keeper", Optional.of(cursor), post -> {}).started()))
           .hasMessageContaining("is from before this cluster was restored");
     }
   }

@@ -71,12 +71,9 @@ interface ScheduledPosts extends Scenario {
           .containsExactlyInAnyOrderElementsOf(times);
       assertThat(posts)
           .as("the promised minute, by the cluster's clock")
-          .allSatisfy(
-              post ->
-                  assertThat(
-                          post.getCreateTime().getSeconds()
-                              - Long.parseLong(post.getText()) / 1_000)
-                      .isBetween(-1L, 60L));
+          .allSatisfy(post ->
+              assertThat(post.getCreateTime().getSeconds() - Long.parseLong(post.getText()) / 1_000)
+                  .isBetween(-1L, 60L));
     }
     clock.heal();
   }

@@ -209,11 +209,10 @@ class ServiceAddressIT {
           List<Integer> holders = holders();
           return holders.stream()
               .findFirst()
-              .filter(
-                  host ->
-                      holders.size() == 1
-                          && host != former
-                          && status(ADDRESS).contains("holds service.address"));
+              .filter(host ->
+                  holders.size() == 1
+                      && host != former
+                      && status(ADDRESS).contains("holds service.address"));
         });
   }
 

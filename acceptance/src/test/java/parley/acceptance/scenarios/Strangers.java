@@ -83,19 +83,14 @@ interface Strangers extends Operated {
             () ->
                 answered(() -> stranger.getChildren("/parley/services/frontend", false)).size()
                     == 3);
-        requireRefused(
-            () ->
-                stranger.create(
-                    "/large",
-                    new byte[50_000],
-                    ZooDefs.Ids.OPEN_ACL_UNSAFE,
-                    CreateMode.PERSISTENT));
+        requireRefused(() ->
+            stranger.create(
+                "/large", new byte[50_000], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
         requireRefused(() -> stranger.setData("/parley/epoch", new byte[0], -1));
-        requireRefused(
-            () -> {
-              stranger.delete("/parley/services/frontend/host1", -1);
-              return "deleted";
-            });
+        requireRefused(() -> {
+          stranger.delete("/parley/services/frontend/host1", -1);
+          return "deleted";
+        });
       } finally {
         stranger.close();
       }

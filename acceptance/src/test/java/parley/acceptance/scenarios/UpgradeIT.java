@@ -71,20 +71,19 @@ class UpgradeIT {
       hosts.start();
       penfriends = Penfriends.of(hosts);
       penfriends.awaitPushKey();
-      whileAnnPosts(
-          () -> {
-            upgrade(1);
-            answerEachOther();
-            install(1, old);
-            upgrade(2);
-            upgrade(3);
-            answerEachOther();
-            if (release.format() < EntryCodec.FORMAT) {
-              assertThat(log(3)).doesNotContain(RAISED);
-            }
-            upgrade(1);
-            PATIENCE.await("the log has the newest format", () -> log(3).contains(RAISED));
-          });
+      whileAnnPosts(() -> {
+        upgrade(1);
+        answerEachOther();
+        install(1, old);
+        upgrade(2);
+        upgrade(3);
+        answerEachOther();
+        if (release.format() < EntryCodec.FORMAT) {
+          assertThat(log(3)).doesNotContain(RAISED);
+        }
+        upgrade(1);
+        PATIENCE.await("the log has the newest format", () -> log(3).contains(RAISED));
+      });
       answerEachOther();
       commandsOfTheOldReleaseGoOn();
       everybodyHasSeenWhatEveryHostHolds();

@@ -119,13 +119,12 @@ class YearEndIT {
             .get(0);
     family.load("/login");
     Stream.concat(Stream.of("teacher", "sibling"), families())
-        .forEach(
-            name ->
-                family.call(
-                    "POST",
-                    "/v1/users",
-                    "{'name': '%s', 'password': '%s', 'invitation': '%s'}"
-                        .formatted(name, Communities.PASSWORD, code)));
+        .forEach(name ->
+            family.call(
+                "POST",
+                "/v1/users",
+                "{'name': '%s', 'password': '%s', 'invitation': '%s'}"
+                    .formatted(name, Communities.PASSWORD, code)));
     office.call("PATCH", "/v1/community", "{'readers': 'MEMBERS', 'joiners': 'INVITED'}");
     office
         .load("/notifications")
@@ -198,10 +197,8 @@ class YearEndIT {
             "the browser has saved the archive",
             () ->
                 Stream.of(downloads.toFile().listFiles())
-                    .filter(
-                        file ->
-                            file.getName().matches("parley-" + user + "-.*\\.zip")
-                                && file.length() > 0)
+                    .filter(file ->
+                        file.getName().matches("parley-" + user + "-.*\\.zip") && file.length() > 0)
                     .findFirst());
     try (FileSystem zip = FileSystems.newFileSystem(saved.toPath())) {
       return Files.copy(zip.getPath("index.html"), downloads.resolve(user + ".html"));
@@ -213,9 +210,8 @@ class YearEndIT {
     office.tap("[data-manage=family1]").act("readmit").confirm();
     families()
         .skip(1)
-        .forEach(
-            name ->
-                office.call("PUT", "/v1/users/" + name + "/standing", "{'standing': 'MEMBER'}"));
+        .forEach(name ->
+            office.call("PUT", "/v1/users/" + name + "/standing", "{'standing': 'MEMBER'}"));
     office.open("/groups/2027a?show=settings").reader().run(COUNT_CLICKS);
     office
         .act("delete-group")

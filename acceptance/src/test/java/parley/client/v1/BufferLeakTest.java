@@ -52,15 +52,14 @@ class BufferLeakTest {
     cluster.store().follow("alice", "bob");
     int frontend = cluster.frontend(1).port();
     relayPort = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-    relay.submit(
-        () -> {
-          while (true) {
-            Socket toClient = relayPort.accept();
-            Socket toFrontend = new Socket("127.0.0.1", frontend);
-            copy(toClient, toFrontend);
-            copy(toFrontend, toClient);
-          }
-        });
+    relay.submit(() -> {
+      while (true) {
+        Socket toClient = relayPort.accept();
+        Socket toFrontend = new Socket("127.0.0.1", frontend);
+        copy(toClient, toFrontend);
+        copy(toFrontend, toClient);
+      }
+    });
     client = ParleyClient.connect("127.0.0.1:" + relayPort.getLocalPort());
     await().until(() -> client.frontend().isPresent());
     // Netty's static buffers exist by now.

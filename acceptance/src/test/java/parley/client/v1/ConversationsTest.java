@@ -83,12 +83,11 @@ class ConversationsTest {
     outbox.flushed().get();
 
     assertThat(List.of(reply, other))
-        .allSatisfy(
-            post ->
-                assertThatThrownBy(() -> get(post.committed()))
-                    .hasMessageContaining("there is no post at index")
-                    .extracting(e -> ((ParleyException) e).kind())
-                    .isEqualTo(ParleyException.Kind.NOT_FOUND));
+        .allSatisfy(post ->
+            assertThatThrownBy(() -> get(post.committed()))
+                .hasMessageContaining("there is no post at index")
+                .extracting(e -> ((ParleyException) e).kind())
+                .isEqualTo(ParleyException.Kind.NOT_FOUND));
     assertThat(cluster.texts("bob")).containsExactly("before", "between", "after");
   }
 

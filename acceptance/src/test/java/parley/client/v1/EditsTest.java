@@ -38,16 +38,14 @@ class EditsTest {
     NewPost content = NewPost.of("I agree, too").withWarning("opinion").inLanguage("en");
     PostDetails answer = ParleyClient.await(client.updatePost("alice", index, content, List.of()));
     assertThat(List.of(answer, read(index)))
-        .allSatisfy(
-            post ->
-                assertThat(post)
-                    .returns("I agree, too", each -> each.post().text())
-                    .returns(index, each -> each.post().index())
-                    .returns("opinion", PostDetails::warning)
-                    .returns("en", PostDetails::language)
-                    .returns(
-                        Optional.of(Instant.ofEpochMilli(TestCluster.NOW_MS)),
-                        PostDetails::edited));
+        .allSatisfy(post ->
+            assertThat(post)
+                .returns("I agree, too", each -> each.post().text())
+                .returns(index, each -> each.post().index())
+                .returns("opinion", PostDetails::warning)
+                .returns("en", PostDetails::language)
+                .returns(
+                    Optional.of(Instant.ofEpochMilli(TestCluster.NOW_MS)), PostDetails::edited));
     assertThat(read(index).likeCount()).isOne();
 
     assertThatExceptionOfType(ParleyException.class)

@@ -40,10 +40,8 @@ class ErrorReasonsTest {
 
   @Test
   void aStreamIsNotAGenericCall() {
-    assertThatThrownBy(
-            () ->
-                client.call(
-                    ParleyGrpc.getAddPictureMethod(), AddPictureRequest.getDefaultInstance()))
+    assertThatThrownBy(() ->
+            client.call(ParleyGrpc.getAddPictureMethod(), AddPictureRequest.getDefaultInstance()))
         .hasMessageContaining("AddPicture is a stream");
   }
 }

@@ -178,10 +178,9 @@ class OutageTest {
   private void awaitWhileTimePasses(Callable<Boolean> condition) {
     await()
         .pollInterval(MOMENT)
-        .until(
-            () -> {
-              time.pass(MOMENT);
-              return condition.call();
-            });
+        .until(() -> {
+          time.pass(MOMENT);
+          return condition.call();
+        });
   }
 }

@@ -331,15 +331,14 @@ class ParleyClientTest {
     post(outbox, 1, 3);
     CountDownLatch begun = new CountDownLatch(1);
     Thread poster =
-        new Thread(
-            () -> {
-              begun.countDown();
-              try {
-                outbox.post("post 4");
-              } catch (InterruptedException | ParleyException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        new Thread(() -> {
+          begun.countDown();
+          try {
+            outbox.post("post 4");
+          } catch (InterruptedException | ParleyException e) {
+            throw new IllegalStateException(e);
+          }
+        });
     poster.start();
     begun.await();
     await().until(() -> poster.getState() == Thread.State.WAITING);
@@ -495,11 +494,10 @@ class ParleyClientTest {
     // One of the posts that have arrived is read at each look.
     await()
         .pollInterval(Duration.ofMillis(50))
-        .until(
-            () -> {
-              mayRead.release();
-              return used(client) != first;
-            });
+        .until(() -> {
+          mayRead.release();
+          return used(client) != first;
+        });
     mayRead.release(1_000_000);
   }
 
@@ -542,10 +540,9 @@ class ParleyClientTest {
     PendingPost post = client.outbox("alice").post("pending");
     Subscription subscription = client.watch("alice", Optional.empty(), p -> {});
 
-    loop.execute(
-        () -> {
-          throw new IllegalStateException("should never happen");
-        });
+    loop.execute(() -> {
+      throw new IllegalStateException("should never happen");
+    });
 
     for (CompletableFuture<?> each : List.of(call, post.committed(), subscription.ended())) {
       assertThatThrownBy(() -> ParleyClient.await(each)).hasMessageContaining("never happen");
@@ -566,9 +563,8 @@ class ParleyClientTest {
     assertThat(kind(client.watch("alice", Optional.empty(), p -> {}).ended()))
         .isEqualTo(ParleyException.Kind.CLOSED);
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> client.outbox("alice").post("no"))
-                    .isInstanceOf(ParleyException.class));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> client.outbox("alice").post("no"))
+                .isInstanceOf(ParleyException.class));
   }
 }

@@ -61,9 +61,8 @@ public final class ClusterProbe implements AutoCloseable {
    */
   public ClusterProbe(List<ServerAddress> frontends, Trust trust) {
     this.trust = trust;
-    frontends.forEach(
-        frontend ->
-            this.frontends.computeIfAbsent(frontend, address -> Channels.open(address, trust)));
+    frontends.forEach(frontend ->
+        this.frontends.computeIfAbsent(frontend, address -> Channels.open(address, trust)));
   }
 
   /**
@@ -91,12 +90,11 @@ public final class ClusterProbe implements AutoCloseable {
             .sorted(Comparator.comparing(view -> !hasDetails(view)))
             .toList();
     List<ClusterStatus.Host> hosts = new ArrayList<>();
-    answers.forEach(
-        (frontend, answer) ->
-            hosts.add(
-                answer.status().isOk()
-                    ? ofItself(frontend, answer.message(), views.get(0))
-                    : ofOthers(frontend, words(frontend, answer, within), views)));
+    answers.forEach((frontend, answer) ->
+        hosts.add(
+            answer.status().isOk()
+                ? ofItself(frontend, answer.message(), views.get(0))
+                : ofOthers(frontend, words(frontend, answer, within), views)));
     return new ClusterStatus(
         hosts,
         views.stream().mapToLong(Cluster::getUsers).max().orElse(0),
@@ -209,12 +207,11 @@ public final class ClusterProbe implements AutoCloseable {
     UpdateUserRequest nothing = UpdateUserRequest.newBuilder().setName(NOBODY).build();
     List<Write> writes = new ArrayList<>();
     askAll(within, frontend -> "", stub -> stub.updateUser(nothing))
-        .forEach(
-            (frontend, answer) -> {
-              boolean committed = answer.status().getCode() == Status.Code.NOT_FOUND;
-              String failure = committed ? "" : words(frontend, answer, within);
-              writes.add(new Write(frontend, answer.nanos(), failure));
-            });
+        .forEach((frontend, answer) -> {
+          boolean committed = answer.status().getCode() == Status.Code.NOT_FOUND;
+          String failure = committed ? "" : words(frontend, answer, within);
+          writes.add(new Write(frontend, answer.nanos(), failure));
+        });
     return writes;
   }
 
@@ -231,22 +228,20 @@ public final class ClusterProbe implements AutoCloseable {
       Function<ServerAddress, String> authorization,
       Function<ParleyFutureStub, ListenableFuture<T>> question) {
     Map<ServerAddress, CompletableFuture<Answer<T>>> calls = new LinkedHashMap<>();
-    asked.forEach(
-        address -> {
-          ManagedChannel channel = frontends.get(address);
-          // Connect now, not after gRPC's growing pauses.
-          channel.resetConnectBackoff();
-          CompletableFuture<Answer<T>> answer = new CompletableFuture<>();
-          long begun = System.nanoTime();
-          ListenableFuture<T> call =
-              question.apply(
-                  ParleyGrpc.newFutureStub(
-                          Channels.authorized(channel, authorization.apply(address)))
-                      .withDeadlineAfter(within.toNanos(), TimeUnit.NANOSECONDS));
-          call.addListener(
-              () -> answer.complete(answer(call, System.nanoTime() - begun)), Runnable::run);
-          calls.put(address, answer);
-        });
+    asked.forEach(address -> {
+      ManagedChannel channel = frontends.get(address);
+      // Connect now, not after gRPC's growing pauses.
+      channel.resetConnectBackoff();
+      CompletableFuture<Answer<T>> answer = new CompletableFuture<>();
+      long begun = System.nanoTime();
+      ListenableFuture<T> call =
+          question.apply(
+              ParleyGrpc.newFutureStub(Channels.authorized(channel, authorization.apply(address)))
+                  .withDeadlineAfter(within.toNanos(), TimeUnit.NANOSECONDS));
+      call.addListener(
+          () -> answer.complete(answer(call, System.nanoTime() - begun)), Runnable::run);
+      calls.put(address, answer);
+    });
     Map<ServerAddress, Answer<T>> answers = new LinkedHashMap<>();
     calls.forEach((address, answer) -> answers.put(address, answer.join()));
     // A host that may not get a token in plaintext still tells strangers whether it serves.

@@ -126,14 +126,13 @@ public final class PlaintextGuard implements ClientInterceptor {
     @Override
     public void applyRequestMetadata(RequestInfo call, Executor executor, MetadataApplier applier) {
       var unused =
-          hasSecret.thenAccept(
-              isSecret -> {
-                if (isSecret && !Secrets.staysOnThisMachine(call.getTransportAttrs())) {
-                  applier.fail(refusal);
-                } else {
-                  applier.apply(new Metadata());
-                }
-              });
+          hasSecret.thenAccept(isSecret -> {
+            if (isSecret && !Secrets.staysOnThisMachine(call.getTransportAttrs())) {
+              applier.fail(refusal);
+            } else {
+              applier.apply(new Metadata());
+            }
+          });
     }
   }
 }

@@ -13,12 +13,11 @@ import java.util.concurrent.Executors;
 final class Gate implements Executor, AutoCloseable {
 
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(
-          task -> {
-            Thread worker = new Thread(task, "frontend-proxy");
-            worker.setDaemon(true);
-            return worker;
-          });
+      Executors.newSingleThreadExecutor(task -> {
+        Thread worker = new Thread(task, "frontend-proxy");
+        worker.setDaemon(true);
+        return worker;
+      });
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private boolean stopped;
   private boolean closed;

@@ -90,10 +90,8 @@ public final class CoordinatorMain {
                 .view()
                 .filter(
                     view -> view.holder().equals(own.name()) && view.serving().contains(own.name()))
-                .map(
-                    view ->
-                        new ServiceCommand.Hosts(
-                            own.address(), addresses(process, view.serving()))));
+                .map(view ->
+                    new ServiceCommand.Hosts(own.address(), addresses(process, view.serving()))));
   }
 
   private static List<String> addresses(HostProcess process, Set<String> names) {

@@ -59,14 +59,13 @@ final class DeadSessionCloser implements DeathListener {
    * serves.
    */
   void rehearse() {
-    threads.execute(
-        () -> {
-          try {
-            closer.close(NOBODYS, limit);
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    threads.execute(() -> {
+      try {
+        closer.close(NOBODYS, limit);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   @Override

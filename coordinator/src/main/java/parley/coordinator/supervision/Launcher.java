@@ -1,8 +1,8 @@
 package parley.coordinator.supervision;
 
-import java.nio.file.Files;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +105,8 @@ final class Launcher {
     command.add(installation.java().toString());
     command.addAll(installation.jvmFlags(files.classes()));
     boolean hadCrowd = Files.exists(arguments.folder().crowd());
-    command.addAll(JvmArguments.compilerFlags(kind, settings.usesC2(), hadCrowd, installation.home()));
+    command.addAll(
+        JvmArguments.compilerFlags(kind, settings.usesC2(), hadCrowd, installation.home()));
     command.addAll(JvmArguments.memoryFlags(kind, settings));
     command.add("-XX:ErrorFile=" + files.crash());
     command.add(installation.homeArgument());

@@ -26,10 +26,8 @@ record LivenessAddress(long pid, int port) {
   static Optional<LivenessAddress> read(Path file) {
     return new HintFile(file)
         .read(FORM)
-        .map(
-            found ->
-                new LivenessAddress(
-                    Long.parseLong(found.group(1)), Integer.parseInt(found.group(2))))
+        .map(found ->
+            new LivenessAddress(Long.parseLong(found.group(1)), Integer.parseInt(found.group(2))))
         .filter(info -> info.port <= PORT_MAX);
   }
 

@@ -54,13 +54,12 @@ final class RestartBackoff {
     static Optional<RestartRecord> read(Path file) {
       return new HintFile(file)
           .read(FORM)
-          .map(
-              found ->
-                  new RestartRecord(
-                      Long.parseLong(found.group(1)),
-                      Integer.parseInt(found.group(2)),
-                      Long.parseLong(found.group(3)),
-                      Integer.parseInt(found.group(4))));
+          .map(found ->
+              new RestartRecord(
+                  Long.parseLong(found.group(1)),
+                  Integer.parseInt(found.group(2)),
+                  Long.parseLong(found.group(3)),
+                  Integer.parseInt(found.group(4))));
     }
 
     void write(Path file) throws IOException {

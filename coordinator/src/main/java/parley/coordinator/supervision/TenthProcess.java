@@ -92,9 +92,8 @@ public final class TenthProcess implements AutoCloseable {
 
   /** Runs a backup likewise, but also while the frontend waits for an {@link UpgradeBackup}. */
   boolean tryBackUp(Claim claim, Job job) throws IOException, InterruptedException {
-    return allProcesses(
-            doing ->
-                doing.equals(HostProcess.SERVING) || doing.endsWith(UpgradeBackup.NEWER_FORMAT))
+    return allProcesses(doing ->
+        doing.equals(HostProcess.SERVING) || doing.endsWith(UpgradeBackup.NEWER_FORMAT))
         && run(claim, new CompletableFuture<>(), job);
   }
 

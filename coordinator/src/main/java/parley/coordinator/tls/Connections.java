@@ -26,12 +26,11 @@ final class Connections<C> {
 
   /** Closes the connections whose credentials accepted a key that the present ones refuse. */
   void closeOutdated(HostCertificate present) {
-    opened.forEach(
-        (connection, credentials) -> {
-          if (!present.acceptsAllOf(credentials)) {
-            opened.remove(connection);
-            abort.accept(connection);
-          }
-        });
+    opened.forEach((connection, credentials) -> {
+      if (!present.acceptsAllOf(credentials)) {
+        opened.remove(connection);
+        abort.accept(connection);
+      }
+    });
   }
 }

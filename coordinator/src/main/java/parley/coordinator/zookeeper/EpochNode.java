@@ -32,12 +32,10 @@ public final class EpochNode {
    * @param address where the primary's timeline service is reached, as {@code address:port}
    */
   public void advertise(long epoch, int host, String address) {
-    client.execute(
-        () -> {
-          unwritten =
-              "{\"epoch\":" + epoch + ",\"host\":" + host + ",\"address\":\"" + address + "\"}";
-          write();
-        });
+    client.execute(() -> {
+      unwritten = "{\"epoch\":" + epoch + ",\"host\":" + host + ",\"address\":\"" + address + "\"}";
+      write();
+    });
   }
 
   private void write() {

@@ -46,11 +46,10 @@ public final class HolderElection {
   public HolderElection(ZooKeeperClient client, String host) {
     this.client = client;
     this.host = host;
-    client.onConnection(
-        state -> {
-          view = Optional.empty();
-          watch();
-        });
+    client.onConnection(state -> {
+      view = Optional.empty();
+      watch();
+    });
     client.add(
         new CuratorUser() {
           @Override
@@ -77,14 +76,13 @@ public final class HolderElection {
   private void watch() {
     client
         .handle()
-        .ifPresent(
-            handle ->
-                handle.addWatch(
-                    ROOT,
-                    watcher,
-                    AddWatchMode.PERSISTENT_RECURSIVE,
-                    (rc, path, context) -> refresh(),
-                    null));
+        .ifPresent(handle ->
+            handle.addWatch(
+                ROOT,
+                watcher,
+                AddWatchMode.PERSISTENT_RECURSIVE,
+                (rc, path, context) -> refresh(),
+                null));
   }
 
   private void refresh() {

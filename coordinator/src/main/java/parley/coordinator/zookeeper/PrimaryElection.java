@@ -72,22 +72,20 @@ public final class PrimaryElection {
 
   /** Joins the queue at its end. Does nothing if this process is in the queue. */
   public void queue() {
-    client.execute(
-        () -> {
-          wanted = true;
-          enter();
-        });
+    client.execute(() -> {
+      wanted = true;
+      enter();
+    });
   }
 
   /**
    * Leaves the queue, and so gives up leadership. Does nothing if this process is not in the queue.
    */
   public void leave() {
-    client.execute(
-        () -> {
-          wanted = false;
-          exit();
-        });
+    client.execute(() -> {
+      wanted = false;
+      exit();
+    });
   }
 
   /** Returns whether this process is first in the queue, as far as ZooKeeper tells it. */

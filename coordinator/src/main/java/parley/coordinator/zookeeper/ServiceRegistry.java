@@ -38,35 +38,31 @@ public final class ServiceRegistry {
    * Keeps an entry in ZooKeeper until the client is closed. A second registration changes nothing.
    */
   public void register(ServiceEntry entry) {
-    client.execute(
-        () -> {
-          entries.add(entry);
-          check(entry);
-        });
+    client.execute(() -> {
+      entries.add(entry);
+      check(entry);
+    });
   }
 
   private void check(ServiceEntry entry) {
     client
         .handle()
-        .ifPresent(
-            handle ->
-                handle.exists(
-                    entry.path(),
-                    false,
-                    (rc, path, context, stat) -> {
-                      if (rc == Code.NONODE.intValue()) {
-                        client.execute(
-                            () ->
-                                client
-                                    .curator()
-                                    .ifPresent(
-                                        curator -> create(curator, entry.path(), entry.json())));
-                      } else if (rc == Code.OK.intValue() && stat.getEphemeralOwner() == 0) {
-                        // The node of a stranger, which would stay for ever.
-                        handle.delete(path, stat.getVersion(), (done, at, why) -> {}, null);
-                      }
-                    },
-                    null));
+        .ifPresent(handle ->
+            handle.exists(
+                entry.path(),
+                false,
+                (rc, path, context, stat) -> {
+                  if (rc == Code.NONODE.intValue()) {
+                    client.execute(() ->
+                        client
+                            .curator()
+                            .ifPresent(curator -> create(curator, entry.path(), entry.json())));
+                  } else if (rc == Code.OK.intValue() && stat.getEphemeralOwner() == 0) {
+                    // The node of a stranger, which would stay for ever.
+                    handle.delete(path, stat.getVersion(), (done, at, why) -> {}, null);
+                  }
+                },
+                null));
   }
 
   /** Creates an ephemeral node in the background. */

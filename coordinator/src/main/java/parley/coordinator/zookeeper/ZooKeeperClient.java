@@ -139,14 +139,13 @@ public final class ZooKeeperClient implements AutoCloseable {
     }
     closed = true;
     CountDownLatch done = new CountDownLatch(1);
-    thread.execute(
-        () -> {
-          try {
-            endCurator();
-          } finally {
-            done.countDown();
-          }
-        });
+    thread.execute(() -> {
+      try {
+        endCurator();
+      } finally {
+        done.countDown();
+      }
+    });
     try {
       if (!done.await(CLOSE_LIMIT_MS, TimeUnit.MILLISECONDS)) {
         log.warn("The ZooKeeper session could not be ended in time and will expire");
@@ -162,13 +161,12 @@ public final class ZooKeeperClient implements AutoCloseable {
    * thread.
    */
   void add(CuratorUser curatorUser) {
-    execute(
-        () -> {
-          curatorUsers.add(curatorUser);
-          if (curator != null) {
-            curatorUser.opened(curator);
-          }
-        });
+    execute(() -> {
+      curatorUsers.add(curatorUser);
+      if (curator != null) {
+        curatorUser.opened(curator);
+      }
+    });
   }
 
   /** Runs a task on the client's thread. Drops it after {@link #close}. */

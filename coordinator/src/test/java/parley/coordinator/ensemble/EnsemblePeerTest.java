@@ -112,16 +112,14 @@ class EnsemblePeerTest {
    * limit, or the peer's refusal. A peer that only tires of it returns null.
    */
   private Throwable silence(SSLContext self, int host, int port, int limitMs) {
-    return catchThrowable(
-        () -> {
-          try (SSLSocket socket =
-              (SSLSocket)
-                  self.getSocketFactory().createSocket(ensemble.host(host).address(), port)) {
-            socket.startHandshake();
-            socket.setSoTimeout(limitMs);
-            socket.getInputStream().read();
-          }
-        });
+    return catchThrowable(() -> {
+      try (SSLSocket socket =
+          (SSLSocket) self.getSocketFactory().createSocket(ensemble.host(host).address(), port)) {
+        socket.startHandshake();
+        socket.setSoTimeout(limitMs);
+        socket.getInputStream().read();
+      }
+    });
   }
 
   @Test

@@ -223,10 +223,9 @@ class ClassArchiveTest {
     assertThat(Files.readString(home.resolve("calls"))).doesNotContain("HostCommand");
     assertThat(command("Utf8")).doesNotContain("DumpLoadedClassList");
     Awaitility.await()
-        .until(
-            () ->
-                Files.readString(home.resolve("calls"))
-                    .contains("HostCommand archive-commands " + home + " " + classes));
+        .until(() ->
+            Files.readString(home.resolve("calls"))
+                .contains("HostCommand archive-commands " + home + " " + classes));
     assertThat(Files.readString(home.resolve("calls"))).containsOnlyOnce("HostCommand archive");
     Files.createFile(expected.file(".failed"));
     assertThat(command("Utf8")).doesNotContain("DumpLoadedClassList", "SharedArchiveFile");

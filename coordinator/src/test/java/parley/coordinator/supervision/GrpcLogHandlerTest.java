@@ -61,10 +61,9 @@ class GrpcLogHandlerTest {
     ManagedChannel channel =
         Grpc.newChannelBuilder(
                 HostNameResolver.target("localhost:1"), InsecureChannelCredentials.create())
-            .offloadExecutor(
-                lookUp -> {
-                  throw limit;
-                })
+            .offloadExecutor(lookUp -> {
+              throw limit;
+            })
             .build();
     List<Throwable> uncaught = new ArrayList<>();
     Thread caller = new Thread(() -> channel.getState(true));

@@ -172,11 +172,10 @@ final class HostUnderTest implements AutoCloseable {
   long awaitOtherThan(ProcessKind processKind, long former) {
     await(processKind + " is alive")
         .atMost(PATIENCE)
-        .until(
-            () ->
-                LivenessAddress.read(files(processKind).info())
-                    .filter(info -> info.pid() != former && isAnswering(processKind, info))
-                    .isPresent());
+        .until(() ->
+            LivenessAddress.read(files(processKind).info())
+                .filter(info -> info.pid() != former && isAnswering(processKind, info))
+                .isPresent());
     List<Long> pids = pids(processKind);
     assertThat(pids).as("copies of %s", processKind).hasSize(1);
     return pids.get(0);

@@ -177,11 +177,10 @@ class LivenessServerTest {
       await("the house is kept though others call all the time")
           .atMost(LONG)
           .pollInterval(Duration.ofMillis(50))
-          .until(
-              () -> {
-                new Socket(InetAddress.getLoopbackAddress(), port).close();
-                return kept.get() >= 2;
-              });
+          .until(() -> {
+            new Socket(InetAddress.getLoopbackAddress(), port).close();
+            return kept.get() >= 2;
+          });
     } finally {
       for (Socket stranger : strangers) {
         stranger.close();

@@ -106,11 +106,10 @@ final class StandIns {
       Files.writeString(data.resolve(PARENT + kind.label()), Long.toString(child.pid()));
     }
     if (!Files.exists(data.resolve(ALONE + kind.label()))) {
-      process.supervise(
-          dead -> {
-            log.info("death of {} heard", dead.label());
-            return CompletableFuture.completedFuture(null);
-          });
+      process.supervise(dead -> {
+        log.info("death of {} heard", dead.label());
+        return CompletableFuture.completedFuture(null);
+      });
     }
     if (Files.deleteIfExists(data.resolve(BUSY + kind.label()))) {
       process.probedBy(answerOnceThen(StandIns::spin));

@@ -186,11 +186,10 @@ class SupervisionTest {
 
     await("the process has died by itself, and pauses have begun")
         .atMost(HostUnderTest.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(host.log(ProcessKind.COORDINATOR))
-                    .containsPattern(
-                        "Its last words: timeline-service: told to die.* Restarting it in "));
+        .untilAsserted(() ->
+            assertThat(host.log(ProcessKind.COORDINATOR))
+                .containsPattern(
+                    "Its last words: timeline-service: told to die.* Restarting it in "));
 
     Files.delete(host.fault(StandIns.DIES, ProcessKind.TIMELINE_SERVICE));
   }

@@ -41,17 +41,16 @@ class NearlyRightFilesTest {
                 .filter(line -> !line.startsWith("#") && !line.isBlank())
                 .toList());
     NearlyRight.of(settings, VARIANTS, seed)
-        .forEach(
-            variant -> {
-              try {
-                Files.write(folder.resolve(victim), variant);
-                assertThat(ClusterConfig.load(folder).hosts()).isNotEmpty();
-              } catch (ConfigException refused) {
-                assertThat(refused.getMessage()).contains(victim).doesNotContain("\n", "\0");
-              } catch (IOException e) {
-                throw new AssertionError(e);
-              }
-            });
+        .forEach(variant -> {
+          try {
+            Files.write(folder.resolve(victim), variant);
+            assertThat(ClusterConfig.load(folder).hosts()).isNotEmpty();
+          } catch (ConfigException refused) {
+            assertThat(refused.getMessage()).contains(victim).doesNotContain("\n", "\0");
+          } catch (IOException e) {
+            throw new AssertionError(e);
+          }
+        });
   }
 
   @Test
@@ -65,15 +64,14 @@ class NearlyRightFilesTest {
     }
     String right = Files.readString(file);
     NearlyRight.of(right, VARIANTS, seed)
-        .forEach(
-            variant -> {
-              try {
-                Files.write(file, variant);
-                OperatorKey.read(host);
-              } catch (IOException refused) {
-                assertThat(refused.getMessage()).isNotBlank();
-              }
-            });
+        .forEach(variant -> {
+          try {
+            Files.write(file, variant);
+            OperatorKey.read(host);
+          } catch (IOException refused) {
+            assertThat(refused.getMessage()).isNotBlank();
+          }
+        });
   }
 
   @Test

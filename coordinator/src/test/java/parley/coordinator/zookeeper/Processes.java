@@ -114,12 +114,11 @@ final class Processes {
   void awaitAdvertised(String expected) {
     await()
         .atMost(SOON)
-        .until(
-            () ->
-                data(EpochNode.PATH)
-                    .map(json -> new String(json, StandardCharsets.UTF_8))
-                    .filter(expected::equals)
-                    .isPresent());
+        .until(() ->
+            data(EpochNode.PATH)
+                .map(json -> new String(json, StandardCharsets.UTF_8))
+                .filter(expected::equals)
+                .isPresent());
   }
 
   List<String> children(String path) throws Exception {

@@ -107,10 +107,9 @@ class WriteProofTest {
 
       await()
           .atMost(SOON)
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(() -> thief.setData("/parley", DATA, -1))
-                      .isInstanceOf(NoAuthException.class));
+          .untilAsserted(() ->
+              assertThatThrownBy(() -> thief.setData("/parley", DATA, -1))
+                  .isInstanceOf(NoAuthException.class));
       await()
           .atMost(SOON)
           .ignoreExceptions()

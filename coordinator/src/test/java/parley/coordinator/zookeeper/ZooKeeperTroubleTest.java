@@ -102,11 +102,10 @@ class ZooKeeperTroubleTest {
 
     await()
         .atMost(SOON)
-        .until(
-            () ->
-                processes.children(PrimaryElection.PATH).size() == 1
-                    && !processes.children(PrimaryElection.PATH).equals(before)
-                    && election.leading());
+        .until(() ->
+            processes.children(PrimaryElection.PATH).size() == 1
+                && !processes.children(PrimaryElection.PATH).equals(before)
+                && election.leading());
     assertThat(processes.fatal()).isEmpty();
   }
 
@@ -128,12 +127,11 @@ class ZooKeeperTroubleTest {
 
     await()
         .atMost(SOON)
-        .until(
-            () ->
-                processes.data(entry.path()).isPresent()
-                    && processes.children(PrimaryElection.PATH).size() == 1
-                    && !processes.children(PrimaryElection.PATH).equals(before)
-                    && election.leading());
+        .until(() ->
+            processes.data(entry.path()).isPresent()
+                && processes.children(PrimaryElection.PATH).size() == 1
+                && !processes.children(PrimaryElection.PATH).equals(before)
+                && election.leading());
     assertThat(processes.fatal()).isEmpty();
   }
 

@@ -131,11 +131,10 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
         fairQuota.crowdBefore(connection.address()).stream()
             .filter(ClientConnection::isOpen)
             .max(Comparator.comparingLong(ClientConnection::silentNanos));
-    silent.ifPresent(
-        other -> {
-          fairQuota.remove(other.address(), other);
-          other.close();
-        });
+    silent.ifPresent(other -> {
+      fairQuota.remove(other.address(), other);
+      other.close();
+    });
     return silent.isPresent() && fairQuota.add(connection.address(), connection);
   }
 

@@ -82,13 +82,12 @@ final class ConnectionResets {
             .toList();
     listener
         .eventLoop()
-        .execute(
-            () -> {
-              if (listener.isOpen() && !clients.isEmpty()) {
-                LOG.info("Resetting {} former connections at port {}", clients.size(), port);
-                new ConnectionResets(listener, new InetSocketAddress(address, port)).run(clients);
-              }
-            });
+        .execute(() -> {
+          if (listener.isOpen() && !clients.isEmpty()) {
+            LOG.info("Resetting {} former connections at port {}", clients.size(), port);
+            new ConnectionResets(listener, new InetSocketAddress(address, port)).run(clients);
+          }
+        });
   }
 
   private void run(List<InetSocketAddress> clients) {
@@ -102,15 +101,14 @@ final class ConnectionResets {
     InetSocketAddress client = waiting.poll();
     if (client != null) {
       ChannelFuture attempt = sockets.connect(client);
-      attempt.addListener(
-          done -> {
-            // A refusal or a timeout is the usual end, whether or not the client was reset.
-            if (!(done.cause() instanceof ConnectException)) {
-              LOG.debug("The connection of {} may not be reset", client, done.cause());
-            }
-            attempt.channel().close();
-            sockets.config().group().execute(this::attemptNext);
-          });
+      attempt.addListener(done -> {
+        // A refusal or a timeout is the usual end, whether or not the client was reset.
+        if (!(done.cause() instanceof ConnectException)) {
+          LOG.debug("The connection of {} may not be reset", client, done.cause());
+        }
+        attempt.channel().close();
+        sockets.config().group().execute(this::attemptNext);
+      });
     }
   }
 

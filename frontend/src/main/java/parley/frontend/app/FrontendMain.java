@@ -84,18 +84,16 @@ public final class FrontendMain {
           .orElseThrow()
           .httpOpened()
           .thenCompose(port -> frontend.serviceSockets().reachable())
-          .thenRun(
-              () ->
-                  CertificateRenewal.start(
-                      certificate.orElseThrow(),
-                      settings,
-                      challenges.orElseThrow(),
-                      frontend::clusterMs))
-          .exceptionally(
-              e -> {
-                process.halt("Certificates cannot be renewed", e);
-                return null;
-              });
+          .thenRun(() ->
+              CertificateRenewal.start(
+                  certificate.orElseThrow(),
+                  settings,
+                  challenges.orElseThrow(),
+                  frontend::clusterMs))
+          .exceptionally(e -> {
+            process.halt("Certificates cannot be renewed", e);
+            return null;
+          });
     } else {
       certificate.ifPresent(PublicCertificate::watch);
     }
@@ -104,16 +102,15 @@ public final class FrontendMain {
     ZooKeeperClient zooKeeper = register(process, host, settings, proof);
     Optional<ServiceAddress> address =
         ServiceAddress.start(process, host, zooKeeper, frontend.serviceSockets());
-    process.beforeStop(
-        () -> {
-          if (settings.service().hasAddress()) {
-            frontend.ports().prepareHandover();
-          }
-          address.ifPresent(ServiceAddress::close);
-          drain(frontend);
-          tenth.close();
-          zooKeeper.close();
-        });
+    process.beforeStop(() -> {
+      if (settings.service().hasAddress()) {
+        frontend.ports().prepareHandover();
+      }
+      address.ifPresent(ServiceAddress::close);
+      drain(frontend);
+      tenth.close();
+      zooKeeper.close();
+    });
   }
 
   /** Commits the clients' commands that only this process holds, so that none has to wait. */
@@ -214,12 +211,11 @@ public final class FrontendMain {
       throws ConfigException {
     Settings settings = process.config().settings();
     Optional<HttpsPorts> ports =
-        challenges.map(
-            known ->
-                new HttpsPorts(
-                    settings.httpsSocket(host, settings.httpsPort()),
-                    settings.httpsSocket(host, Settings.HTTP_PORT),
-                    new Port80(known, settings::httpsAddress)));
+        challenges.map(known ->
+            new HttpsPorts(
+                settings.httpsSocket(host, settings.httpsPort()),
+                settings.httpsSocket(host, Settings.HTTP_PORT),
+                new Port80(known, settings::httpsAddress)));
     HostAddresses hosts = new HostAddresses(process.config());
     return new Tls(
         process.credentials().map(HostCredentials::forChannels).orElse(Tls.NONE.stores()),

@@ -64,13 +64,10 @@ record HostMetrics(
 
   private CompletionStage<Response> answer(boolean isLocal) {
     CompletableFuture<Response> answer = new CompletableFuture<>();
-    loop.execute(
-        () ->
-            cluster.ask(
-                view ->
-                    cluster.askMetrics(
-                        ofTimelineService ->
-                            answer.complete(shown(text(view) + ofTimelineService, isLocal)))));
+    loop.execute(() ->
+        cluster.ask(view ->
+            cluster.askMetrics(ofTimelineService ->
+                answer.complete(shown(text(view) + ofTimelineService, isLocal)))));
     return answer;
   }
 
@@ -102,10 +99,8 @@ record HostMetrics(
       boolean damaged =
           view.own().damaged()
               || view.hosts().stream()
-                  .anyMatch(
-                      host ->
-                          host.id() == cluster.ownHost()
-                              && host.reply().getRole().equals("suspended"));
+                  .anyMatch(host ->
+                      host.id() == cluster.ownHost() && host.reply().getRole().equals("suspended"));
       metrics.gauge("storage_damaged", "1 while the host's data needs repair.", damaged ? 1 : 0);
       metrics.counter(
           "storage_repairs", "How often the host has repaired its data.", view.own().repairs());

@@ -48,12 +48,11 @@ final class HostView implements OwnHost {
   private final InetSocketAddress peer;
   private final Duration patience;
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(
-          task -> {
-            Thread made = new Thread(task, "host-view");
-            made.setDaemon(true);
-            return made;
-          });
+      Executors.newSingleThreadExecutor(task -> {
+        Thread made = new Thread(task, "host-view");
+        made.setDaemon(true);
+        return made;
+      });
 
   /** The latest look, and what callers get of it. Both are guarded by this. */
   private CompletableFuture<View> looking = CompletableFuture.completedFuture(HUNG);

@@ -143,13 +143,12 @@ public final class HttpsPorts {
   private static void reset(Channel client) {
     client
         .eventLoop()
-        .execute(
-            () -> {
-              if (client.isOpen()) {
-                client.config().setOption(ChannelOption.SO_LINGER, 0);
-                client.pipeline().get(ClientConnection.class).close();
-              }
-            });
+        .execute(() -> {
+          if (client.isOpen()) {
+            client.config().setOption(ChannelOption.SO_LINGER, 0);
+            client.pipeline().get(ClientConnection.class).close();
+          }
+        });
   }
 
   /** Keeps one listening socket open while it is wanted. */
@@ -234,10 +233,9 @@ public final class HttpsPorts {
     Map<String, String> ports = new TreeMap<>();
     obstacles.forEach((port, why) -> ports.merge(why, "port " + port, "%s and %s"::formatted));
     return ports.entrySet().stream()
-        .map(
-            each ->
-                "certificates and HTTPS wait until %s can be opened: %s"
-                    .formatted(each.getValue(), each.getKey()))
+        .map(each ->
+            "certificates and HTTPS wait until %s can be opened: %s"
+                .formatted(each.getValue(), each.getKey()))
         .collect(Collectors.joining("; "));
   }
 }

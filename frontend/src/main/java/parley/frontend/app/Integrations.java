@@ -67,12 +67,11 @@ record Integrations(
             Stream.concat(
                     hosts.stream().map(InetSocketAddress::getHostString),
                     Stream.of(settings.service().address()))
-                .flatMap(
-                    address ->
-                        Stream.of(
-                            "https://" + address,
-                            settings.page(address).orElse(""),
-                            settings.webAddress())));
+                .flatMap(address ->
+                    Stream.of(
+                        "https://" + address,
+                        settings.page(address).orElse(""),
+                        settings.webAddress())));
   }
 
   /** Returns one line for {@code parley status}; empty if nothing is wrong. Call it on the loop. */

@@ -75,9 +75,8 @@ public final class MailCommand implements Callable<Integer> {
     MailCommand command = new MailCommand();
     return new CommandLine(command)
         .setExpandAtFiles(false)
-        .setParameterExceptionHandler(
-            (e, arguments) ->
-                command.fail(ExitCode.USAGE, e.getMessage() + " (see parley mail --help)"));
+        .setParameterExceptionHandler((e, arguments) ->
+            command.fail(ExitCode.USAGE, e.getMessage() + " (see parley mail --help)"));
   }
 
   @Override

@@ -67,9 +67,8 @@ final class Ports {
             web.orElseThrow()::serve);
       }
       tls.ports()
-          .ifPresent(
-              ports ->
-                  ports.open(loop, server, tls.clients().orElseThrow(), web.orElseThrow()::serve));
+          .ifPresent(ports ->
+              ports.open(loop, server, tls.clients().orElseThrow(), web.orElseThrow()::serve));
     }
     if (settings.service().hasAddress()) {
       listenAtServiceAddress(settings);
@@ -149,11 +148,10 @@ final class Ports {
   /** Completes on the loop when the condition holds there, or when the time is over. */
   private CompletableFuture<Void> when(BooleanSupplier condition, int withinMs) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          loop.after(withinMs, () -> done.complete(null));
-          poll(condition, done);
-        });
+    loop.execute(() -> {
+      loop.after(withinMs, () -> done.complete(null));
+      poll(condition, done);
+    });
     return done;
   }
 

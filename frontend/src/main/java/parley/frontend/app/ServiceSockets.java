@@ -145,9 +145,8 @@ final class ServiceSockets implements ServiceAddress.Server {
 
   private boolean isHttps(Channel listener) {
     return https
-        .filter(
-            ports ->
-                ports.https().getPort() == ((InetSocketAddress) listener.localAddress()).getPort())
+        .filter(ports ->
+            ports.https().getPort() == ((InetSocketAddress) listener.localAddress()).getPort())
         .isPresent();
   }
 

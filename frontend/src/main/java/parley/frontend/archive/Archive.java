@@ -66,27 +66,25 @@ public abstract sealed class Archive permits MemberArchive, FormerMemberArchive 
       zip.jsonArray(
           "posts.json",
           posts()
-              .transform(
-                  post -> {
-                    files.add(
-                        post.getIndex(),
-                        post.getCreateTime().getSeconds(),
-                        post.getPicturesList(),
-                        post.getDocumentsList());
-                    return post;
-                  }));
+              .transform(post -> {
+                files.add(
+                    post.getIndex(),
+                    post.getCreateTime().getSeconds(),
+                    post.getPicturesList(),
+                    post.getDocumentsList());
+                return post;
+              }));
       FluentIterable<TalkMessage> messages = messages();
       zip.jsonArray(
           "messages.json",
-          messages.transform(
-              message -> {
-                files.add(
-                    message.getIndex(),
-                    message.getCreateTime().getSeconds(),
-                    message.getPicturesList(),
-                    message.getDocumentsList());
-                return message;
-              }));
+          messages.transform(message -> {
+            files.add(
+                message.getIndex(),
+                message.getCreateTime().getSeconds(),
+                message.getPicturesList(),
+                message.getDocumentsList());
+            return message;
+          }));
       files.writeTo(zip, this);
       // The page comes last, because only a picture's content tells its file name.
       new ArchivePage(zip, files, language, now.getZone()).write(profile, posts(), messages);

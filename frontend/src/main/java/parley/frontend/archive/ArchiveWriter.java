@@ -82,11 +82,10 @@ final class ArchiveWriter extends ZipOutputStream {
   private static String print(Message message) throws IOException {
     return ESCAPE
         .matcher(JSON.print(message))
-        .replaceAll(
-            escape ->
-                escape.group(1) == null
-                    ? "$0"
-                    : Character.toString(Integer.parseInt(escape.group(1), 16)));
+        .replaceAll(escape ->
+            escape.group(1) == null
+                ? "$0"
+                : Character.toString(Integer.parseInt(escape.group(1), 16)));
   }
 
   void csvRow(String... cells) throws IOException {

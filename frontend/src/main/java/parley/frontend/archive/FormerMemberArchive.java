@@ -52,9 +52,8 @@ public final class FormerMemberArchive extends Archive {
             source.call(FormerMembersGrpc.getFindDocumentMethod(), request.build()).getFile())
         .filter(name -> !name.isEmpty())
         .flatMap(source::file)
-        .map(
-            file ->
-                List.of(UnsafeByteOperations.unsafeWrap(file).substring(PictureFile.HEADER_BYTES))
-                    .iterator());
+        .map(file ->
+            List.of(UnsafeByteOperations.unsafeWrap(file).substring(PictureFile.HEADER_BYTES))
+                .iterator());
   }
 }

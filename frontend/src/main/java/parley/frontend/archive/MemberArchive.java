@@ -278,16 +278,15 @@ public final class MemberArchive extends Archive {
 
   private Iterable<Contact> contacts(Iterable<User> users) {
     return FluentIterable.from(Iterables.partition(users, PAGE_SIZE))
-        .transformAndConcat(
-            batch -> {
-              var request =
-                  ListRelationshipsRequest.newBuilder()
-                      .setUser(member)
-                      .addAllIds(Lists.transform(batch, User::getId));
-              var found = source.call(ParleyGrpc.getListRelationshipsMethod(), request.build());
-              return IntStream.range(0, batch.size())
-                  .mapToObj(i -> new Contact(batch.get(i), found.getRelationships(i)))
-                  .toList();
-            });
+        .transformAndConcat(batch -> {
+          var request =
+              ListRelationshipsRequest.newBuilder()
+                  .setUser(member)
+                  .addAllIds(Lists.transform(batch, User::getId));
+          var found = source.call(ParleyGrpc.getListRelationshipsMethod(), request.build());
+          return IntStream.range(0, batch.size())
+              .mapToObj(i -> new Contact(batch.get(i), found.getRelationships(i)))
+              .toList();
+        });
   }
 }

@@ -156,13 +156,12 @@ public record HostSteps(FrontendLoop loop, FrontendServices services, boolean ha
    * read.
    */
   public List<GroupView> groupsAs(String user, List<String> names) {
-    return step(
-        (requester, then) ->
-            services.ask(
-                Reader.of(user, () -> then.accept(List.of())),
-                Queries.groups(names, List.of()),
-                requester,
-                then));
+    return step((requester, then) ->
+        services.ask(
+            Reader.of(user, () -> then.accept(List.of())),
+            Queries.groups(names, List.of()),
+            requester,
+            then));
   }
 
   /** Returns whether commands are together within {@code batch.bytes.max}. */
@@ -199,13 +198,12 @@ public record HostSteps(FrontendLoop loop, FrontendServices services, boolean ha
     CompletableFuture<T> result = new CompletableFuture<>();
     // Timers can't be cancelled, and this one must not keep the answer in memory.
     AtomicReference<Future<T>> pending = new AtomicReference<>(hasTimeout ? result : null);
-    loop.execute(
-        () -> {
-          loop.after(
-              TIMEOUT_MS,
-              () -> Optional.ofNullable(pending.get()).ifPresent(late -> late.cancel(false)));
-          Requester.of(result).guard(() -> step.accept(result));
-        });
+    loop.execute(() -> {
+      loop.after(
+          TIMEOUT_MS,
+          () -> Optional.ofNullable(pending.get()).ifPresent(late -> late.cancel(false)));
+      Requester.of(result).guard(() -> step.accept(result));
+    });
     try {
       return join(result);
     } catch (CancellationException timeout) {

@@ -128,12 +128,11 @@ public final class Gate implements AccessListener {
   }
 
   private void admitEarly() {
-    early.forEach(
-        (call, admit) -> {
-          if (call.isPending()) {
-            call.guard(admit);
-          }
-        });
+    early.forEach((call, admit) -> {
+      if (call.isPending()) {
+        call.guard(admit);
+      }
+    });
     early.clear();
   }
 

@@ -214,12 +214,11 @@ public record InputRules(int nameBytesMax, int textBytesMax) {
   /** Validates a hashtag, with or without its #. Returns it as posts list it. */
   public static String tag(String field, String named) {
     return TextLinks.asTag(named)
-        .orElseThrow(
-            () ->
-                new InvalidInput(
-                    field,
-                    ErrorReason.INVALID_TAG,
-                    "the tag '{tag}' is no hashtag: use letters, digits and '_'",
-                    named));
+        .orElseThrow(() ->
+            new InvalidInput(
+                field,
+                ErrorReason.INVALID_TAG,
+                "the tag '{tag}' is no hashtag: use letters, digits and '_'",
+                named));
   }
 }

@@ -102,11 +102,10 @@ public final class Refusals {
       text.append(": “").append(settings.rule(rule)).append('”');
     }
     text.append('.');
-    eraseTime.ifPresent(
-        time ->
-            text.append(" Your account will be erased around ")
-                .append(LocalDate.ofInstant(time, ZoneOffset.UTC))
-                .append(". To keep it, ask an administrator before then."));
+    eraseTime.ifPresent(time ->
+        text.append(" Your account will be erased around ")
+            .append(LocalDate.ofInstant(time, ZoneOffset.UTC))
+            .append(". To keep it, ask an administrator before then."));
     if (!settings.contact().isEmpty()) {
       text.append(" If you have questions: ").append(settings.contact());
       text.append(settings.contact().endsWith(".") ? "" : ".");

@@ -69,15 +69,14 @@ public interface Steps {
 
   /** Reads an account without any check of the reader. */
   default Optional<PrivateAccount> account(String name) {
-    return step(
-        (requester, then) ->
-            services()
-                .access()
-                .read(
-                    name,
-                    requester,
-                    found -> then.accept(Optional.of(found)),
-                    () -> then.accept(Optional.empty())));
+    return step((requester, then) ->
+        services()
+            .access()
+            .read(
+                name,
+                requester,
+                found -> then.accept(Optional.of(found)),
+                () -> then.accept(Optional.empty())));
   }
 
   /** Reads as much of the community as the reader may know. */

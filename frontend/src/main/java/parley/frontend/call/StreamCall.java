@@ -106,11 +106,10 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
 
   @Override
   public void onHalfClose() {
-    inbox.add(
-        to -> {
-          become(State.HALF_CLOSED);
-          to.onHalfClose();
-        });
+    inbox.add(to -> {
+      become(State.HALF_CLOSED);
+      to.onHalfClose();
+    });
     signal();
   }
 

@@ -74,11 +74,8 @@ public final class TokenRenewal {
         Requester.of(() -> true, why -> underWay--),
         answer ->
             answer
-                .flatMap(
-                    account ->
-                        account
-                            .token(caller.token())
-                            .flatMap(token -> renewal(caller, account, token)))
+                .flatMap(account ->
+                    account.token(caller.token()).flatMap(token -> renewal(caller, account, token)))
                 .ifPresentOrElse(renew -> submit(renew, caller.lease()), () -> underWay--));
   }
 

@@ -229,22 +229,20 @@ public final class ConversionQueue {
 
   private void start(Optional<Place> next) {
     running = next;
-    next.ifPresent(
-        place -> {
-          waiting.remove(place);
-          var job =
-              new ClipConverter.Job(
-                  place.files.original(),
-                  place.format,
-                  place.files.output(),
-                  place::accept,
-                  place.cancelled);
-          thread.execute(
-              () -> {
-                Optional<ApiError> failure = writer.write(place.user, place.pending, job);
-                loop.execute(() -> onEnd(place, failure));
-              });
-        });
+    next.ifPresent(place -> {
+      waiting.remove(place);
+      var job =
+          new ClipConverter.Job(
+              place.files.original(),
+              place.format,
+              place.files.output(),
+              place::accept,
+              place.cancelled);
+      thread.execute(() -> {
+        Optional<ApiError> failure = writer.write(place.user, place.pending, job);
+        loop.execute(() -> onEnd(place, failure));
+      });
+    });
   }
 
   private void onEnd(Place place, Optional<ApiError> failure) {

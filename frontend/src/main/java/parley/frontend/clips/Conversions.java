@@ -93,11 +93,10 @@ public final class Conversions {
             new StreamObserver<>() {
               @Override
               public void onNext(Conversion state) {
-                loop.execute(
-                    () -> {
-                      silentSinceNanos.remove(pending.upload());
-                      then.accept(state);
-                    });
+                loop.execute(() -> {
+                  silentSinceNanos.remove(pending.upload());
+                  then.accept(state);
+                });
               }
 
               @Override

@@ -78,21 +78,19 @@ public final class Spool {
      * @param bytesToCome how much more the client has announced
      */
     public CompletableFuture<Void> append(ByteString piece, long bytesToCome) {
-      return run(
-          () -> {
-            requireRoom(piece.size() + bytesToCome);
-            if (!Files.isDirectory(path)) {
-              Files.createDirectories(
-                  path,
-                  PosixFilePermissions.asFileAttribute(
-                      PosixFilePermissions.fromString("rwx------")));
-            }
-            try (OutputStream out =
-                Files.newOutputStream(
-                    original(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-              piece.writeTo(out);
-            }
-          });
+      return run(() -> {
+        requireRoom(piece.size() + bytesToCome);
+        if (!Files.isDirectory(path)) {
+          Files.createDirectories(
+              path,
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+        try (OutputStream out =
+            Files.newOutputStream(
+                original(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+          piece.writeTo(out);
+        }
+      });
     }
 
     CompletableFuture<Void> inspect(ClipConverter converter, ClipFormat format) {
@@ -118,11 +116,10 @@ public final class Spool {
   private void requireRoom(long bytes) {
     reserve
         .refusal(folder, bytes)
-        .ifPresent(
-            why -> {
-              throw new ApiError(
-                  ErrorReason.DISK_FULL, "the file can't be stored: this host has " + why);
-            });
+        .ifPresent(why -> {
+          throw new ApiError(
+              ErrorReason.DISK_FULL, "the file can't be stored: this host has " + why);
+        });
   }
 
   private void deleteLeftovers() {

@@ -41,11 +41,10 @@ final class EditBarrier {
       heldIndex = index;
       held = post;
       isWaiting = true;
-      subscriber.whenCurrent(
-          () -> {
-            isWaiting = false;
-            onPassed.run();
-          });
+      subscriber.whenCurrent(() -> {
+        isWaiting = false;
+        onPassed.run();
+      });
     }
     return !isWaiting;
   }

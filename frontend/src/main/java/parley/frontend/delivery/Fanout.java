@@ -542,9 +542,8 @@ public final class Fanout {
     } else if (event instanceof TimelineEvent.RecordChanged changed) {
       changed
           .update()
-          .ifPresent(
-              update ->
-                  update(subscribedUser, update, index -> subscribedUser.followees::contains));
+          .ifPresent(update ->
+              update(subscribedUser, update, index -> subscribedUser.followees::contains));
     } else if (event instanceof TimelineEvent.Removed removed && removed.withAuthor()) {
       unfollow(subscribedUser, removed.author());
     } else if (event instanceof TimelineEvent.Blocked block && !block.off()) {

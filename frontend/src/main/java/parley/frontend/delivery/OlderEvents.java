@@ -115,12 +115,11 @@ final class OlderEvents {
 
   private void revise(long index, UnaryOperator<TimelineEvent> revision) {
     runAt(index)
-        .ifPresent(
-            run -> {
-              TimelineEvent revised = revision.apply(run.event(index));
-              TimelineEvent old = run.events().set((int) (index - run.firstIndex()), revised);
-              addBytes(RecentEvents.size(revised) - RecentEvents.size(old));
-            });
+        .ifPresent(run -> {
+          TimelineEvent revised = revision.apply(run.event(index));
+          TimelineEvent old = run.events().set((int) (index - run.firstIndex()), revised);
+          addBytes(RecentEvents.size(revised) - RecentEvents.size(old));
+        });
     List.copyOf(scans).forEach(scan -> scan.revise(index, revision));
   }
 

@@ -279,11 +279,10 @@ public final class Subscription {
     boolean isWanted = !selection.fewerReplies() || isForReader(post) || hasFollowedTag(post);
     return Destinations.of(
         isWanted && mayBeHome(author),
-        lists(
-            list ->
-                list.has(author)
-                    && (answered == TimelineEvent.NOBODY
-                        || list.showsReply(author, answered, follows.contains(answered)))));
+        lists(list ->
+            list.has(author)
+                && (answered == TimelineEvent.NOBODY
+                    || list.showsReply(author, answered, follows.contains(answered)))));
   }
 
   private Destinations destinations(TimelineEvent.Boosted boost) {

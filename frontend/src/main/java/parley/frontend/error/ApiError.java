@@ -159,14 +159,13 @@ public class ApiError extends RuntimeException {
     value
         .codePoints()
         .limit(SHOWN_CHARS)
-        .forEach(
-            c -> {
-              if (Character.isISOControl(c)) {
-                shown.append("\\u%04x".formatted(c));
-              } else {
-                shown.appendCodePoint(c);
-              }
-            });
+        .forEach(c -> {
+          if (Character.isISOControl(c)) {
+            shown.append("\\u%04x".formatted(c));
+          } else {
+            shown.appendCodePoint(c);
+          }
+        });
     boolean cut = value.codePointCount(0, value.length()) > SHOWN_CHARS;
     return shown.append(cut ? "…'" : "'").toString();
   }

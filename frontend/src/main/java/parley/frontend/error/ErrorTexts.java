@@ -56,9 +56,8 @@ public final class ErrorTexts {
   private static Optional<Text> byReason(
       Throwable error, BiFunction<ErrorReason, UnaryOperator<String>, Text> texts) {
     return ApiError.detail(error, ErrorInfo.class)
-        .map(
-            info ->
-                texts.apply(AppErrors.reason(error), key -> info.getMetadataOrDefault(key, "")));
+        .map(info ->
+            texts.apply(AppErrors.reason(error), key -> info.getMetadataOrDefault(key, "")));
   }
 
   /** Returns null for other reasons, and for those that only the page's Settings can meet. */

@@ -278,11 +278,10 @@ final class AcmeAuthority implements Authority {
       info.fetch();
       return transport
           .time()
-          .map(
-              now ->
-                  new Window(
-                      Duration.between(now, info.getSuggestedWindowStart()).toMillis(),
-                      Duration.between(now, info.getSuggestedWindowEnd()).toMillis()));
+          .map(now ->
+              new Window(
+                  Duration.between(now, info.getSuggestedWindowStart()).toMillis(),
+                  Duration.between(now, info.getSuggestedWindowEnd()).toMillis()));
     } catch (AcmeException | AcmeLazyLoadingException | AcmeProtocolException e) {
       throw failure(e);
     } catch (GeneralSecurityException e) {
@@ -319,12 +318,11 @@ final class AcmeAuthority implements Authority {
   private static String reason(Order refused) {
     return refused
         .getError()
-        .or(
-            () ->
-                refused.getAuthorizations().stream()
-                    .flatMap(proof -> proof.findChallenge(Http01Challenge.class).stream())
-                    .flatMap(challenge -> challenge.getError().stream())
-                    .findFirst())
+        .or(() ->
+            refused.getAuthorizations().stream()
+                .flatMap(proof -> proof.findChallenge(Http01Challenge.class).stream())
+                .flatMap(challenge -> challenge.getError().stream())
+                .findFirst())
         .map(Problem::toString)
         .orElse("it does not say why");
   }

@@ -143,11 +143,10 @@ public final class Challenges {
     put(token, token);
     try {
       return otherHosts.stream()
-          .filter(
-              host ->
-                  ask(host, token, false)
-                      .filter(told -> new String(told, StandardCharsets.UTF_8).equals(token))
-                      .isEmpty())
+          .filter(host ->
+              ask(host, token, false)
+                  .filter(told -> new String(told, StandardCharsets.UTF_8).equals(token))
+                  .isEmpty())
           .map(InetSocketAddress::getHostString)
           .toList();
     } finally {

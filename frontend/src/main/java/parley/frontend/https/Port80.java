@@ -140,13 +140,12 @@ public final class Port80 {
           .find(
               asked.uri().substring(Challenges.PATH.length()),
               asked.headers().contains(Challenges.ASKED_BY_HOST))
-          .thenAccept(
-              found ->
-                  answer(
-                      context,
-                      found
-                          .map(content -> response(HttpResponseStatus.OK, content))
-                          .orElseGet(() -> response(HttpResponseStatus.NOT_FOUND))));
+          .thenAccept(found ->
+              answer(
+                  context,
+                  found
+                      .map(content -> response(HttpResponseStatus.OK, content))
+                      .orElseGet(() -> response(HttpResponseStatus.NOT_FOUND))));
     }
 
     private void answer(ChannelHandlerContext context, FullHttpResponse response) {

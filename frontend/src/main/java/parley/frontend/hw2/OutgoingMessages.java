@@ -62,11 +62,10 @@ record OutgoingMessages(String page) {
   private static String asLine(String text) {
     return BREAKS
         .matcher(text)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group().equals("\n")
-                        ? "\\n"
-                        : "\\u%04x".formatted((int) found.group().charAt(0))));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group().equals("\n")
+                    ? "\\n"
+                    : "\\u%04x".formatted((int) found.group().charAt(0))));
   }
 }

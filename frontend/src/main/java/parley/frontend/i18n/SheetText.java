@@ -99,11 +99,9 @@ public final class SheetText {
       }
     }
     List<String> lines = new ArrayList<>();
-    byOrganizer.forEach(
-        (name, parts) ->
-            lines.add(
-                Text.of("Changed by {name}: {parts}", name, String.join(" · ", parts))
-                    .in(language)));
+    byOrganizer.forEach((name, parts) ->
+        lines.add(
+            Text.of("Changed by {name}: {parts}", name, String.join(" · ", parts)).in(language)));
     if (sheet.getOwnAnswerOutdated()) {
       lines.add(Text.of("You answered before this change.").in(language));
     }

@@ -69,12 +69,11 @@ public record Text(String key, Map<String, Object> values) {
   private String fill(String message, Language language, UnaryOperator<String> isolate) {
     return PLACEHOLDER
         .matcher(message)
-        .replaceAll(
-            at -> {
-              Object value = values.getOrDefault(at.group(1), at.group());
-              return Matcher.quoteReplacement(
-                  isolate.apply(value instanceof Text text ? text.in(language) : value.toString()));
-            });
+        .replaceAll(at -> {
+          Object value = values.getOrDefault(at.group(1), at.group());
+          return Matcher.quoteReplacement(
+              isolate.apply(value instanceof Text text ? text.in(language) : value.toString()));
+        });
   }
 
   private static String escape(String text) {

@@ -81,10 +81,8 @@ public final class AddressBook implements NoticeListener {
 
   /** Does the same on a blocking thread, and returns what a function reads from the book. */
   public <T> T read(HostSteps host, Function<AddressBook, T> read) {
-    return host.await(
-        result ->
-            whenCurrent(
-                book -> Requester.of(result).guard(() -> result.complete(read.apply(book)))));
+    return host.await(result ->
+        whenCurrent(book -> Requester.of(result).guard(() -> result.complete(read.apply(book)))));
   }
 
   /** Returns the users with this address, ordered by name. Includes suspended ones. */

@@ -89,8 +89,7 @@ public final class MailJobs {
     return steps.ask(
         Reader.HOST,
         Queries.records(owner, List.of(RecordKind.MAIL_JOB), List.of())
-            .map(
-                records ->
-                    records.stream().map(stored -> Job.of(owner, stored)).filter(isLive).toList()));
+            .map(records ->
+                records.stream().map(stored -> Job.of(owner, stored)).filter(isLive).toList()));
   }
 }

@@ -189,11 +189,10 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
   private void disconnect() {
     disconnectMs = Long.MAX_VALUE;
     isBusy = true;
-    thread.execute(
-        () -> {
-          close();
-          host.loop().execute(() -> isBusy = false);
-        });
+    thread.execute(() -> {
+      close();
+      host.loop().execute(() -> isBusy = false);
+    });
   }
 
   private void run(MailQueue term, Task task) {
@@ -208,11 +207,10 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
             news,
             () -> isCurrent(term) && role.isServing(),
             term.isLastAttempt(task));
-    thread.execute(
-        () -> {
-          Result result = worker.run(task);
-          host.loop().execute(() -> onResult(term, task, startedMs, result));
-        });
+    thread.execute(() -> {
+      Result result = worker.run(task);
+      host.loop().execute(() -> onResult(term, task, startedMs, result));
+    });
   }
 
   private void onResult(MailQueue term, Task task, long startedMs, Result result) {

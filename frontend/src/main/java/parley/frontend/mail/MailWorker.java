@@ -151,13 +151,12 @@ record MailWorker(
 
   private Result sweep(Task task) {
     List<Job> jobs = MailJobs.list(host, task.owner());
-    composers.forEach(
-        (kind, composer) -> {
-          List<Job> ofKind = jobs.stream().filter(job -> job.value().getKind() == kind).toList();
-          if (!ofKind.isEmpty()) {
-            composer.obsolete(host, ofKind).forEach(job -> host.submit(job.drop()));
-          }
-        });
+    composers.forEach((kind, composer) -> {
+      List<Job> ofKind = jobs.stream().filter(job -> job.value().getKind() == kind).toList();
+      if (!ofKind.isEmpty()) {
+        composer.obsolete(host, ofKind).forEach(job -> host.submit(job.drop()));
+      }
+    });
     return Result.done(jobs.isEmpty() ? List.of() : List.of(new FollowUp(task, SWEEP_MS)));
   }
 

@@ -41,14 +41,13 @@ record RecipientPages(HostSteps host, AddressBook addresses) {
       return List.of(new FollowUp(first(GroupRef.NONE), 0));
     }
     LogReplay.Result named =
-        host.await(
-            found ->
-                LogReplay.read(
-                    host.loop(),
-                    host.services().timeline(),
-                    0,
-                    addresses::isSubscriber,
-                    found::complete));
+        host.await(found ->
+            LogReplay.read(
+                host.loop(),
+                host.services().timeline(),
+                0,
+                addresses::isSubscriber,
+                found::complete));
     List<FollowUp> next = checks(named.users());
     named.announcedTo().forEach(group -> next.add(new FollowUp(first(group), 0)));
     next.add(new FollowUp(new Task(TaskType.CATCH_UP, ""), 0));

@@ -37,12 +37,10 @@ final class WebRedirects {
           String index = UrlEscapers.urlPathSegmentEscaper().escape(request.part("index"));
           return CompletableFuture.completedStage(Response.redirect("/posts/" + index));
         });
-    PATHS.forEach(
-        (view, paths) ->
-            paths.forEach(
-                path ->
-                    router.add(
-                        "GET " + path,
-                        request -> CompletableFuture.completedStage(Response.redirect(view)))));
+    PATHS.forEach((view, paths) ->
+        paths.forEach(path ->
+            router.add(
+                "GET " + path,
+                request -> CompletableFuture.completedStage(Response.redirect(view)))));
   }
 }

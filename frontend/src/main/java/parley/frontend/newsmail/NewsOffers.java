@@ -114,11 +114,10 @@ final class NewsOffers implements NewsSource {
   private long waitMs(List<NewsItem> items, long mailedMs, long nowMs) {
     long limitMs = remainingMs(mailedMs, INTERVAL_MS, nowMs);
     return items.stream()
-        .mapToLong(
-            item ->
-                Math.max(
-                    remainingMs(item.timeMs(), delayMs, nowMs),
-                    item.kind().isAnnouncement() ? 0 : limitMs))
+        .mapToLong(item ->
+            Math.max(
+                remainingMs(item.timeMs(), delayMs, nowMs),
+                item.kind().isAnnouncement() ? 0 : limitMs))
         .min()
         .orElseThrow();
   }

@@ -74,11 +74,10 @@ record UnsubscribePage(HostSteps host) {
     byte[] shown = request.part("secret").getBytes(UTF_8);
     host.sync();
     return host.record(request.part("user"), RecordKind.EMAIL, 0)
-        .filter(
-            stored ->
-                shown.length > 0
-                    && MessageDigest.isEqual(
-                        shown, AddressBook.decode(stored).getUnsubscribeSecret().getBytes(UTF_8)));
+        .filter(stored ->
+            shown.length > 0
+                && MessageDigest.isEqual(
+                    shown, AddressBook.decode(stored).getUnsubscribeSecret().getBytes(UTF_8)));
   }
 
   private static Response form(Request request) {

@@ -30,16 +30,15 @@ record MastodonForm(
   /** Returns a direct status by the notification's user, for a kind that has no post. */
   static MastodonForm inAppsAsMessage(BiFunction<Language, Notification, Text> text) {
     return inAppsAs("mention")
-        .then(
-            (language, it) ->
-                it.toBuilder()
-                    .setMessage(
-                        TalkMessage.newBuilder()
-                            .setIndex(it.getIndex())
-                            .setAuthor(it.getUser())
-                            .setCreateTime(it.getTime())
-                            .setText(text.apply(language, it).in(language)))
-                    .build());
+        .then((language, it) ->
+            it.toBuilder()
+                .setMessage(
+                    TalkMessage.newBuilder()
+                        .setIndex(it.getIndex())
+                        .setAuthor(it.getUser())
+                        .setCreateTime(it.getTime())
+                        .setText(text.apply(language, it).in(language)))
+                .build());
   }
 
   static Text healthReport(Language language, Notification notification) {
@@ -49,9 +48,8 @@ record MastodonForm(
 
   /** Names the organizer who has acted, instead of the sheet's author. */
   MastodonForm fromOrganizer() {
-    return then(
-        (language, it) ->
-            it.getAbout().isEmpty() ? it : it.toBuilder().setUser(it.getAbout()).build());
+    return then((language, it) ->
+        it.getAbout().isEmpty() ? it : it.toBuilder().setUser(it.getAbout()).build());
   }
 
   /** Puts a hint before the text of the post. */

@@ -111,9 +111,8 @@ public final class AppAuthorization {
   /** Returns the address at which single sign-on begins for this request. */
   public String signOnAddress() {
     return parameters.entrySet().stream()
-        .map(
-            each ->
-                each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
+        .map(each ->
+            each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
         .collect(Collectors.joining("&", "/oidc/start?", ""));
   }
 

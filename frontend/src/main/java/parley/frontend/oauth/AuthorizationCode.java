@@ -28,14 +28,13 @@ public record AuthorizationCode(
     return App.open(sealed, secret)
         .map(CODE::matcher)
         .filter(Matcher::matches)
-        .map(
-            code ->
-                new AuthorizationCode(
-                    Long.parseLong(code.group("until")),
-                    code.group("redirect"),
-                    code.group("challenge"),
-                    code.group("scope"),
-                    code.group("token")));
+        .map(code ->
+            new AuthorizationCode(
+                Long.parseLong(code.group("until")),
+                code.group("redirect"),
+                code.group("challenge"),
+                code.group("scope"),
+                code.group("token")));
   }
 
   /** Returns whether a {@code code_verifier} matches the challenge, or both are empty. */

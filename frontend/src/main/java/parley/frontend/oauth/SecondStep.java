@@ -31,10 +31,9 @@ public record SecondStep(String username, String ticket, String methods) {
     }
     return form.value(TICKET)
         .filter(ticket -> !ticket.isEmpty() && reason != ErrorReason.SIGN_IN_EXPIRED)
-        .map(
-            ticket ->
-                new SecondStep(
-                    form.value("username").orElse(""), ticket, form.value("methods").orElse("")));
+        .map(ticket ->
+            new SecondStep(
+                form.value("username").orElse(""), ticket, form.value("methods").orElse("")));
   }
 
   /** Returns the problem to show; empty if the error only asks for this step. */

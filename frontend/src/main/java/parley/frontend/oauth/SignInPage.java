@@ -186,10 +186,9 @@ public record SignInPage(Community community, Language language) {
 
   private static String hidden(Map<String, String> fields) {
     return fields.entrySet().stream()
-        .map(
-            each ->
-                "<input type=\"hidden\" name=\"%s\" value=\"%s\">"
-                    .formatted(each.getKey(), escape(each.getValue())))
+        .map(each ->
+            "<input type=\"hidden\" name=\"%s\" value=\"%s\">"
+                .formatted(each.getKey(), escape(each.getValue())))
         .collect(Collectors.joining());
   }
 

@@ -99,14 +99,13 @@ record AccountCheck(
     LOG.info("Single sign-on has refused a sign-in: {}", provider.problems().mismatch(person));
     host.sync();
     host.ask(Queries.linkedUser(person.identity()))
-        .ifPresent(
-            user -> {
-              Optional<RefreshTokens.Stored> stored = refreshTokens.read(user);
-              endAccess(user, host.accountOrBlank(user));
-              entitlements.apply(user, person);
-              stored.ifPresent(refreshTokens::drop);
-              endLateTokens(user);
-            });
+        .ifPresent(user -> {
+          Optional<RefreshTokens.Stored> stored = refreshTokens.read(user);
+          endAccess(user, host.accountOrBlank(user));
+          entitlements.apply(user, person);
+          stored.ifPresent(refreshTokens::drop);
+          endLateTokens(user);
+        });
   }
 
   /**

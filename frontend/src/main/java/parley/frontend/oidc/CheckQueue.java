@@ -128,11 +128,10 @@ final class CheckQueue {
     return failed.values().stream()
         .min(Comparator.comparingLong(Failure::sinceMs))
         .or(() -> backlog(nowMs))
-        .map(
-            oldest ->
-                "leavers have not been checked at oidc.issuer since "
-                    + Instant.ofEpochMilli(oldest.sinceMs).truncatedTo(ChronoUnit.SECONDS)
-                    + (shown.contains(oldest.cause) ? "" : ": " + oldest.cause))
+        .map(oldest ->
+            "leavers have not been checked at oidc.issuer since "
+                + Instant.ofEpochMilli(oldest.sinceMs).truncatedTo(ChronoUnit.SECONDS)
+                + (shown.contains(oldest.cause) ? "" : ": " + oldest.cause))
         .orElse("");
   }
 

@@ -141,13 +141,11 @@ final class Entitlements {
         .administrators()
         .filter(isMissing)
         .filter(rule -> standing == Standing.ADMINISTRATOR || needsAdministrator)
-        .or(
-            () ->
-                settings
-                    .staff()
-                    .filter(isMissing)
-                    .filter(
-                        rule -> !isConfirmedAdministrator && (hasPausedLinks || isStaff(user))));
+        .or(() ->
+            settings
+                .staff()
+                .filter(isMissing)
+                .filter(rule -> !isConfirmedAdministrator && (hasPausedLinks || isStaff(user))));
   }
 
   /** Ends a hold. The paused invitations work again if the user could still create them. */

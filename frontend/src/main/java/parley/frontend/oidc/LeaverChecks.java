@@ -195,19 +195,18 @@ final class LeaverChecks implements PrimaryRole.Work, NoticeListener, AccessList
   /** Runs blocking work, and passes its result or the cause of its failure to the loop. */
   private <T> void inBackground(
       Callable<T> work, Consumer<T> onResult, Consumer<String> onFailure) {
-    threads.execute(
-        () -> {
-          try {
-            T result = work.call();
-            host.loop().execute(() -> onResult.accept(result));
-          } catch (ProviderException | StatusRuntimeException e) {
-            host.loop().execute(() -> onFailure.accept(e.getMessage()));
-          } catch (Exception | StackOverflowError e) {
-            Bugs.report("A check for leavers", e);
-            host.loop().execute(() -> onFailure.accept("see this host's frontend log"));
-          }
-          host.loop().execute(this::startChecks);
-        });
+    threads.execute(() -> {
+      try {
+        T result = work.call();
+        host.loop().execute(() -> onResult.accept(result));
+      } catch (ProviderException | StatusRuntimeException e) {
+        host.loop().execute(() -> onFailure.accept(e.getMessage()));
+      } catch (Exception | StackOverflowError e) {
+        Bugs.report("A check for leavers", e);
+        host.loop().execute(() -> onFailure.accept("see this host's frontend log"));
+      }
+      host.loop().execute(this::startChecks);
+    });
   }
 
   @Override

@@ -87,13 +87,10 @@ record LogoutEndpoint(HostSteps host, Provider provider) {
   private Finished finished(String user) {
     return host.records(user, KIND).stream()
         .findFirst()
-        .map(
-            found ->
-                new Finished(
-                    Splitter.on(' ')
-                        .omitEmptyStrings()
-                        .splitToList(found.getValue().toStringUtf8()),
-                    found.getIndex()))
+        .map(found ->
+            new Finished(
+                Splitter.on(' ').omitEmptyStrings().splitToList(found.getValue().toStringUtf8()),
+                found.getIndex()))
         .orElse(new Finished(List.of(), Command.RecordWrite.NEW));
   }
 

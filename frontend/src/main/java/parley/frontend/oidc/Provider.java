@@ -128,11 +128,10 @@ final class Provider {
   Optional<URI> endSessionUri() throws ProviderException {
     return Optional.ofNullable(discovery.metadata().getEndSessionEndpointURI())
         .filter(settings::allows)
-        .map(
-            endpoint ->
-                new LogoutRequest(
-                        endpoint, null, null, new ClientID(settings.clientId()), null, null, null)
-                    .toURI());
+        .map(endpoint ->
+            new LogoutRequest(
+                    endpoint, null, null, new ClientID(settings.clientId()), null, null, null)
+                .toURI());
   }
 
   /**

@@ -84,17 +84,16 @@ final class ProviderProblems {
     omitted.remove(person.identity());
     settings
         .claims()
-        .forEach(
-            (claim, setting) -> {
-              if (person.has("_claim_names." + claim) && omitted.size() < OMITTED_MAX) {
-                seenClaims.add(claim);
-                omitted.add(person.identity());
-                report(
-                    Topic.OMITTED_CLAIM,
-                    "the provider omits the claim '%s' for people with many groups: use roles in %s"
-                        .formatted(claim, setting));
-              }
-            });
+        .forEach((claim, setting) -> {
+          if (person.has("_claim_names." + claim) && omitted.size() < OMITTED_MAX) {
+            seenClaims.add(claim);
+            omitted.add(person.identity());
+            report(
+                Topic.OMITTED_CLAIM,
+                "the provider omits the claim '%s' for people with many groups: use roles in %s"
+                    .formatted(claim, setting));
+          }
+        });
     if (omitted.isEmpty()) {
       clear(Topic.OMITTED_CLAIM);
     }

@@ -74,13 +74,11 @@ public final class ClipFile {
     }
     return files
         .apply(Picture.name(clip.getChunks(number)))
-        .thenApply(
-            found -> {
-              open = found.map(pieces -> new OpenChunk(number, pieces));
-              return found.orElseThrow(
-                  () ->
-                      new ApiError(ErrorReason.PICTURE_NOT_FOUND, "no host has this file any more")
-                          .toGrpc());
-            });
+        .thenApply(found -> {
+          open = found.map(pieces -> new OpenChunk(number, pieces));
+          return found.orElseThrow(() ->
+              new ApiError(ErrorReason.PICTURE_NOT_FOUND, "no host has this file any more")
+                  .toGrpc());
+        });
   }
 }

@@ -121,14 +121,13 @@ public final class HostPictures implements PictureSource {
   private static <T> CompletionStage<T> run(Executor threads, Supplier<T> read) {
     CompletableFuture<T> result = new CompletableFuture<>();
     try {
-      threads.execute(
-          () -> {
-            try {
-              result.complete(read.get());
-            } catch (RuntimeException | Error e) {
-              result.completeExceptionally(e);
-            }
-          });
+      threads.execute(() -> {
+        try {
+          result.complete(read.get());
+        } catch (RuntimeException | Error e) {
+          result.completeExceptionally(e);
+        }
+      });
     } catch (RejectedExecutionException e) {
       result.completeExceptionally(
           new ApiError(ErrorReason.HOST_BUSY, "too many files are being read here; try again later")

@@ -33,11 +33,10 @@ public final class PictureTranscoder {
 
   /** Does the same for a link preview, whose picture is small, opaque and still. */
   public CompletableFuture<TranscodedPicture> transcodePreview(byte[] file) {
-    return inTurn(
-        () -> {
-          BareFile bareFile = BareFile.of(file);
-          return Drawing.transcodePreview(PixelReader.read(bareFile), bareFile.orientation());
-        });
+    return inTurn(() -> {
+      BareFile bareFile = BareFile.of(file);
+      return Drawing.transcodePreview(PixelReader.read(bareFile), bareFile.orientation());
+    });
   }
 
   /** Makes a {@link LogoFile} from a picture that this class has re-encoded before. */
@@ -47,14 +46,13 @@ public final class PictureTranscoder {
 
   private <T> CompletableFuture<T> inTurn(Callable<T> drawing) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    thread.execute(
-        () -> {
-          try {
-            result.complete(drawing.call());
-          } catch (Throwable e) {
-            result.completeExceptionally(e);
-          }
-        });
+    thread.execute(() -> {
+      try {
+        result.complete(drawing.call());
+      } catch (Throwable e) {
+        result.completeExceptionally(e);
+      }
+    });
     return result;
   }
 

@@ -44,11 +44,10 @@ final class PreviewQueue {
     remove(post);
     if (waiting.size() < WAITING_MAX && waitingAuthors.count(author) < BURST) {
       WebUrl.parse(link)
-          .ifPresent(
-              url -> {
-                waiting.put(post, new Job(post, author, link, url.site(), nowNanos));
-                waitingAuthors.add(author);
-              });
+          .ifPresent(url -> {
+            waiting.put(post, new Job(post, author, link, url.site(), nowNanos));
+            waitingAuthors.add(author);
+          });
     }
   }
 
@@ -78,14 +77,13 @@ final class PreviewQueue {
     }
     Optional<Job> next =
         waiting.values().stream().filter(job -> mayStart(job, nowNanos)).findFirst();
-    next.ifPresent(
-        job -> {
-          remove(job.post());
-          running.add(job);
-          all.take("", 1, nowNanos);
-          sites.take(job.site(), 1, nowNanos);
-          authors.take(job.author(), 1, nowNanos);
-        });
+    next.ifPresent(job -> {
+      remove(job.post());
+      running.add(job);
+      all.take("", 1, nowNanos);
+      sites.take(job.site(), 1, nowNanos);
+      authors.take(job.author(), 1, nowNanos);
+    });
     return next;
   }
 

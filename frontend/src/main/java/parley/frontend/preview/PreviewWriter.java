@@ -55,9 +55,8 @@ record PreviewWriter(
     for (int i = 0; i < ATTEMPTS_MAX && isDue; i++) {
       isDue =
           read(index, link)
-              .map(
-                  current ->
-                      PostPipeline.amendment(current, current.more().withLinkPreview(preview)))
+              .map(current ->
+                  PostPipeline.amendment(current, current.more().withLinkPreview(preview)))
               .filter(edit -> host.fits(GroupRef.NONE, edit.commands().get(0)))
               .map(edit -> host.submit(edit).isConflict())
               .orElse(false);

@@ -128,11 +128,10 @@ public final class ClusterWatch {
 
   /** Begins to record events. Call it before the loop starts, or on the loop. */
   public void start() {
-    replicas.onStatus(
-        () -> {
-          replicas.hosts().stream().filter(replicas::isAlive).forEach(heard::add);
-          noteLeader();
-        });
+    replicas.onStatus(() -> {
+      replicas.hosts().stream().filter(replicas::isAlive).forEach(heard::add);
+      noteLeader();
+    });
     loop.every(SAMPLE_MS, this::sample);
   }
 
@@ -158,13 +157,11 @@ public final class ClusterWatch {
           .hosts()
           .forEach(
               host -> askReplica(host, StatusRequest.newBuilder(), reply -> onReply(host, reply)));
-      ownHost.look(
-          seen ->
-              loop.execute(
-                  () -> {
-                    own = seen;
-                    answered();
-                  }));
+      ownHost.look(seen ->
+          loop.execute(() -> {
+            own = seen;
+            answered();
+          }));
     }
   }
 
@@ -231,12 +228,11 @@ public final class ClusterWatch {
     return replies.values().stream()
         .filter(reply -> reply.getStatus().getServing())
         .max(Comparator.comparingLong(reply -> reply.getStatus().getEpoch()))
-        .map(
-            primary ->
-                new Event(
-                    Math.max(0, replicas.timeMs() - primary.getLedForMs()),
-                    "Host %d became primary: %s."
-                        .formatted(primary.getStatus().getHost(), primary.getLedBecause())))
+        .map(primary ->
+            new Event(
+                Math.max(0, replicas.timeMs() - primary.getLedForMs()),
+                "Host %d became primary: %s."
+                    .formatted(primary.getStatus().getHost(), primary.getLedBecause())))
         .orElse(null);
   }
 

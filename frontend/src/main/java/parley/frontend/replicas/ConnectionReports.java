@@ -113,9 +113,7 @@ public final class ConnectionReports {
     LOG.trace("A report of connections has ended with {}", status);
     reply
         .filter(former -> former.getConnectionsCount() > 0 && ticksHeld <= HANDOVER_TICKS)
-        .ifPresent(
-            former ->
-                onStranded.accept(
-                    former.getConnectionsList().stream().filter(stranded::add).toList()));
+        .ifPresent(former ->
+            onStranded.accept(former.getConnectionsList().stream().filter(stranded::add).toList()));
   }
 }

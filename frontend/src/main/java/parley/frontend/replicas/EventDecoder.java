@@ -186,14 +186,9 @@ public final class EventDecoder {
   private static TimelineEvent recordChanged(Command.RecordWrite write, int user, GroupRef group) {
     int owner = group.isNone() ? user : group.id();
     return RecordKind.of(write.kind())
-        .<TimelineEvent>map(
-            kind ->
-                new TimelineEvent.RecordChanged(
-                    owner,
-                    write.ownerIn(group),
-                    kind,
-                    write.key(),
-                    TimelineSettings.Update.of(write)))
+        .<TimelineEvent>map(kind ->
+            new TimelineEvent.RecordChanged(
+                owner, write.ownerIn(group), kind, write.key(), TimelineSettings.Update.of(write)))
         .orElseGet(TimelineEvent.Other::new);
   }
 

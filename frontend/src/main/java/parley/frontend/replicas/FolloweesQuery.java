@@ -37,20 +37,17 @@ public final class FolloweesQuery {
   private static Query<Optional<Followees>> readOn(
       FolloweesRequest.Builder request, List<FolloweesReply> pages) {
     return Queries.followees(request)
-        .flatMap(
-            page -> {
-              if (page.getUnknownUser()) {
-                return Query.answered(Optional.empty());
-              }
-              pages.add(page);
-              return page.getMore()
-                  ? readOn(
-                      request
-                          .setLimit(AT_ONCE)
-                          .setBehindIndex(Iterables.getLast(page.getSinceList())),
-                      pages)
-                  : Query.answered(Optional.of(join(pages)));
-            });
+        .flatMap(page -> {
+          if (page.getUnknownUser()) {
+            return Query.answered(Optional.empty());
+          }
+          pages.add(page);
+          return page.getMore()
+              ? readOn(
+                  request.setLimit(AT_ONCE).setBehindIndex(Iterables.getLast(page.getSinceList())),
+                  pages)
+              : Query.answered(Optional.of(join(pages)));
+        });
   }
 
   /**

@@ -92,12 +92,11 @@ abstract class LoopCall<ReqT, RespT> implements ClientResponseObserver<ReqT, Res
 
   /** Runs the task on the loop, unless the call has ended by then. */
   final void onLoop(Runnable task) {
-    loop.execute(
-        () -> {
-          if (!ended) {
-            task.run();
-          }
-        });
+    loop.execute(() -> {
+      if (!ended) {
+        task.run();
+      }
+    });
   }
 
   final void send(ReqT message) {
@@ -131,10 +130,9 @@ abstract class LoopCall<ReqT, RespT> implements ClientResponseObserver<ReqT, Res
   }
 
   private void end(Status status) {
-    onLoop(
-        () -> {
-          ended = true;
-          onEnd(status);
-        });
+    onLoop(() -> {
+      ended = true;
+      onEnd(status);
+    });
   }
 }

@@ -42,10 +42,8 @@ final class MissingPrimary {
       List<Integer> voters, Map<Integer, StatusReply> replies, boolean hasZooKeeper) {
     List<Integer> absent =
         voters.stream()
-            .filter(
-                host ->
-                    !replies.containsKey(host)
-                        || !VOTING_ROLES.contains(replies.get(host).getRole()))
+            .filter(host ->
+                !replies.containsKey(host) || !VOTING_ROLES.contains(replies.get(host).getRole()))
             .sorted()
             .toList();
     if (2 * absent.size() >= voters.size()) {

@@ -57,11 +57,8 @@ public final class OtherHosts {
     }
     Set<Integer> reached =
         replicas.hosts().stream()
-            .filter(
-                host ->
-                    host == replicas.ownHost()
-                        || replicas.isAlive(host)
-                        || answers.containsKey(host))
+            .filter(host ->
+                host == replicas.ownHost() || replicas.isAlive(host) || answers.containsKey(host))
             .collect(Collectors.toSet());
     availability.tickWithoutPrimary(reached, answers.containsValue(ServingStatus.SERVING));
   }

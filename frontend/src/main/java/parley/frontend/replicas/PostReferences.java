@@ -134,13 +134,12 @@ public record PostReferences(ReadIndex reads, ReplicaReader replicas, CommandPro
           Queries.named(names)
               .flatMap(found -> addUsers(names, found))
               .flatMap(this::addGroups)
-              .flatMap(
-                  found -> {
-                    found.stream()
-                        .filter(user -> GroupRole.of(user.getRoleValue()).isMember())
-                        .forEach(user -> outsiders.remove(user.getProfile().getName()));
-                    return Lookup.rules(answered);
-                  });
+              .flatMap(found -> {
+                found.stream()
+                    .filter(user -> GroupRole.of(user.getRoleValue()).isMember())
+                    .forEach(user -> outsiders.remove(user.getProfile().getName()));
+                return Lookup.rules(answered);
+              });
       // The author can only mention and answer what the author sees.
       Runnable refuse = () -> answer(List.of(), new Verdict.Decided(Outcome.NOT_PROVEN));
       Reader author = Reader.of(commands.get(0).user(), refuse);
@@ -305,12 +304,11 @@ public record PostReferences(ReadIndex reads, ReplicaReader replicas, CommandPro
         .map(post::with)
         .filter(complete -> fits(complete, group))
         .findFirst()
-        .orElseGet(
-            () ->
-                post.with(
-                    more.withReplyTo(more.replyTo(), "")
-                        .withQuoteOf(more.quoteOf(), "")
-                        .withMentions(List.of())));
+        .orElseGet(() ->
+            post.with(
+                more.withReplyTo(more.replyTo(), "")
+                    .withQuoteOf(more.quoteOf(), "")
+                    .withMentions(List.of())));
   }
 
   /** Leaves room for the deed of an announcement. */

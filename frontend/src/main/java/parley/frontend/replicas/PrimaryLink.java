@@ -183,14 +183,12 @@ public final class PrimaryLink {
     replicas
         .primary()
         .filter(this::mayTakeStream)
-        .ifPresent(
-            primary -> {
-              List<Integer> routes = routesTo(primary.host());
-              tried = primary;
-              connectStream =
-                  new ConnectStream(routes.get(failures % routes.size()), primary.epoch());
-              connectStream.open();
-            });
+        .ifPresent(primary -> {
+          List<Integer> routes = routesTo(primary.host());
+          tried = primary;
+          connectStream = new ConnectStream(routes.get(failures % routes.size()), primary.epoch());
+          connectStream.open();
+        });
   }
 
   /**
@@ -381,11 +379,10 @@ public final class PrimaryLink {
           message.getResendFromSequence() == 0
               ? onResults(message)
               : producer.onResend(message.getFirstSequence(), message.getResendFromSequence());
-      complaint.ifPresent(
-          why -> {
-            LOG.warn("The primary of epoch {} sent an answer that cannot be: {}.", epoch, why);
-            breakStream(why);
-          });
+      complaint.ifPresent(why -> {
+        LOG.warn("The primary of epoch {} sent an answer that cannot be: {}.", epoch, why);
+        breakStream(why);
+      });
     }
 
     private Optional<String> onResults(Submitted message) {

@@ -89,14 +89,13 @@ public record PrivateAccount(AccountReply reply) {
   public List<Subscribed> subscriptions() {
     return reply.getTokensList().stream()
         .filter(AccountReply.Token::hasPush)
-        .map(
-            token ->
-                new Subscribed(
-                    decode(token),
-                    token.getPushIndex(),
-                    token.getPush().getSubscription(),
-                    // Backups have zeros in place of the token.
-                    token.getPush().getAccessToken().replace("\0", "")))
+        .map(token ->
+            new Subscribed(
+                decode(token),
+                token.getPushIndex(),
+                token.getPush().getSubscription(),
+                // Backups have zeros in place of the token.
+                token.getPush().getAccessToken().replace("\0", "")))
         .toList();
   }
 

@@ -178,9 +178,8 @@ public final class Queries {
   public static Query<Optional<PrivateAccount>> account(AccountRequest.Builder request) {
     return call(
             StoreGrpc.getAccountMethod(), 1, asker -> request.setAppliedIndex(asker.asOf()).build())
-        .map(
-            reply ->
-                reply.getUnknownUser() ? Optional.empty() : Optional.of(new PrivateAccount(reply)));
+        .map(reply ->
+            reply.getUnknownUser() ? Optional.empty() : Optional.of(new PrivateAccount(reply)));
   }
 
   /** Finds the name of the user who is linked to an identity. */
@@ -248,22 +247,21 @@ public final class Queries {
 
   /** Reads records or their owners. A kind that not all hosts know yet has none. */
   public static Query<RecordsReply> records(RecordsRequest.Builder request) {
-    return Query.of(
-        (asker, then) -> {
-          // A replica refuses the whole request if it does not know one of the kinds.
-          List<Integer> kinds = request.getKindsList().stream().filter(asker::knowsKind).toList();
-          if (kinds.isEmpty()) {
-            then.accept(RecordsReply.getDefaultInstance());
-            return;
-          }
-          request.clearKinds().addAllKinds(kinds);
-          request
-              .setCaller(asker.reader().caller())
-              .setScoped(asker.reader().isScoped())
-              .setAppliedIndex(asker.asOf());
-          int weight = request.getOwner().isEmpty() ? RECORDS_WEIGHT : OWN_RECORDS_WEIGHT;
-          asker.send(StoreGrpc.getRecordsMethod(), request.build(), weight, then);
-        });
+    return Query.of((asker, then) -> {
+      // A replica refuses the whole request if it does not know one of the kinds.
+      List<Integer> kinds = request.getKindsList().stream().filter(asker::knowsKind).toList();
+      if (kinds.isEmpty()) {
+        then.accept(RecordsReply.getDefaultInstance());
+        return;
+      }
+      request.clearKinds().addAllKinds(kinds);
+      request
+          .setCaller(asker.reader().caller())
+          .setScoped(asker.reader().isScoped())
+          .setAppliedIndex(asker.asOf());
+      int weight = request.getOwner().isEmpty() ? RECORDS_WEIGHT : OWN_RECORDS_WEIGHT;
+      asker.send(StoreGrpc.getRecordsMethod(), request.build(), weight, then);
+    });
   }
 
   /**
@@ -310,11 +308,10 @@ public final class Queries {
   private static Query<List<String>> addOwners(RecordsRequest.Builder which, List<String> owners) {
     String last = Iterables.getLast(owners, "");
     return records(which.clone().setAfterOwner(last))
-        .flatMap(
-            reply -> {
-              owners.addAll(reply.getOwnersList());
-              return reply.getMoreOwners() ? addOwners(which, owners) : Query.answered(owners);
-            });
+        .flatMap(reply -> {
+          owners.addAll(reply.getOwnersList());
+          return reply.getMoreOwners() ? addOwners(which, owners) : Query.answered(owners);
+        });
   }
 
   /** Finds or lists groups. A request without names, ids and limit finds none. */

@@ -55,25 +55,24 @@ public abstract class Query<A> {
 
   /** Asks both queries at once, so that they can share a call, and joins their answers. */
   public final <B, C> Query<C> and(Query<B> other, BiFunction<A, B, C> join) {
-    return of(
-        (asker, then) -> {
-          List<A> first = new ArrayList<>(1);
-          List<B> second = new ArrayList<>(1);
-          Runnable ifBoth =
-              () -> first.forEach(a -> second.forEach(b -> then.accept(join.apply(a, b))));
-          start(
-              asker,
-              answer -> {
-                first.add(answer);
-                ifBoth.run();
-              });
-          other.start(
-              asker,
-              answer -> {
-                second.add(answer);
-                ifBoth.run();
-              });
-        });
+    return of((asker, then) -> {
+      List<A> first = new ArrayList<>(1);
+      List<B> second = new ArrayList<>(1);
+      Runnable ifBoth =
+          () -> first.forEach(a -> second.forEach(b -> then.accept(join.apply(a, b))));
+      start(
+          asker,
+          answer -> {
+            first.add(answer);
+            ifBoth.run();
+          });
+      other.start(
+          asker,
+          answer -> {
+            second.add(answer);
+            ifBoth.run();
+          });
+    });
   }
 
   /** Asks this query for a changed reader. Queries that follow it keep the original one. */

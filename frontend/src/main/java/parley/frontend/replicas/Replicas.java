@@ -80,16 +80,15 @@ public final class Replicas {
   }
 
   private void tick() {
-    channels.forEach(
-        (host, channel) -> {
-          Watch watch = watches.get(host);
-          if (watch == null) {
-            watches.put(host, new Watch(host, channel));
-            watches.get(host).open();
-          } else {
-            watch.channel = channel;
-          }
-        });
+    channels.forEach((host, channel) -> {
+      Watch watch = watches.get(host);
+      if (watch == null) {
+        watches.put(host, new Watch(host, channel));
+        watches.get(host).open();
+      } else {
+        watch.channel = channel;
+      }
+    });
     hosts = ownFirst();
     watches.values().forEach(Watch::checkSilence);
   }
@@ -120,18 +119,16 @@ public final class Replicas {
    */
   public Optional<Primary> primary() {
     return watches.values().stream()
-        .filter(
-            watch ->
-                isAlive(watch.host)
-                    && hasFloor(watch.statusUpdate)
-                    && watches.containsKey(watch.statusUpdate.getPrimaryHost()))
-        .map(
-            watch ->
-                new Primary(
-                    watch.statusUpdate.getEpoch(),
-                    watch.statusUpdate.getPrimaryHost(),
-                    watch.statusUpdate.getServing()
-                        && watch.statusUpdate.getPrimaryHost() == watch.host))
+        .filter(watch ->
+            isAlive(watch.host)
+                && hasFloor(watch.statusUpdate)
+                && watches.containsKey(watch.statusUpdate.getPrimaryHost()))
+        .map(watch ->
+            new Primary(
+                watch.statusUpdate.getEpoch(),
+                watch.statusUpdate.getPrimaryHost(),
+                watch.statusUpdate.getServing()
+                    && watch.statusUpdate.getPrimaryHost() == watch.host))
         .max(Comparator.comparing(Primary::serving).thenComparingLong(Primary::epoch));
   }
 
@@ -213,10 +210,9 @@ public final class Replicas {
     return watches.values().stream()
         .filter(watch -> watch.statusUpdate != null && watch.statusUpdate.getTimeMs() > 0)
         .min(Comparator.comparingLong(Watch::silence))
-        .map(
-            w ->
-                w.statusUpdate.getTimeMs()
-                    + TimeUnit.NANOSECONDS.toMillis(loop.nanoTime() - w.statusNanos))
+        .map(w ->
+            w.statusUpdate.getTimeMs()
+                + TimeUnit.NANOSECONDS.toMillis(loop.nanoTime() - w.statusNanos))
         .orElse(0L);
   }
 

@@ -40,36 +40,31 @@ public final class ResentPosts {
   public static Query<Optional<Map<Long, LoggedPost>>> of(Command.Post post, GroupRef group) {
     Command.PostKey key = post.key();
     return search(post.author(), group, key.writer(), Long.MAX_VALUE, LIKELY)
-        .flatMap(
-            found ->
-                found.isEmpty() || found.get().containsKey(key.sequence())
-                    ? Query.answered(found)
-                    : search(post.author(), group, key.writer(), Long.MAX_VALUE, NEWEST));
+        .flatMap(found ->
+            found.isEmpty() || found.get().containsKey(key.sequence())
+                ? Query.answered(found)
+                : search(post.author(), group, key.writer(), Long.MAX_VALUE, NEWEST));
   }
 
   /** Finds a post among its author's posts to all groups and followers. */
   public static Query<Optional<LoggedPost>> notPublic(int author, Command.PostKey key) {
     return newest(PostingKind.groupPosts(author))
         .as(any -> Reader.HOST.withGroups())
-        .map(
-            found ->
-                found.commands().keySet().stream()
-                    .flatMap(index -> found.logged(index).stream())
-                    .filter(it -> it.post().key().equals(key))
-                    .findAny());
+        .map(found ->
+            found.commands().keySet().stream()
+                .flatMap(index -> found.logged(index).stream())
+                .filter(it -> it.post().key().equals(key))
+                .findAny());
   }
 
   /** Finds a message with its index, for a reader of its author's messages. */
   public static Query<Map<Long, Command>> message(int author, Command.PostKey key) {
     return newest(PostingKind.SENT.key(author))
-        .map(
-            found ->
-                Map.copyOf(
-                    Maps.filterValues(
-                        found.commands(),
-                        it ->
-                            it instanceof Command.TalkMessage message
-                                && message.key().equals(key))));
+        .map(found ->
+            Map.copyOf(
+                Maps.filterValues(
+                    found.commands(),
+                    it -> it instanceof Command.TalkMessage message && message.key().equals(key))));
   }
 
   /** Finds the last post or message of a writer, and waits until this frontend has applied it. */
@@ -96,15 +91,13 @@ public final class ResentPosts {
     return appliedIndex()
         .flatMap(asOf -> Queries.newestPosts(author, group, Math.min(asOf, beforeIndex - 1), limit))
         .as(any -> Reader.HOST.withGroups())
-        .map(
-            newest -> {
-              Map<Long, LoggedPost> found = new HashMap<>();
-              LoggedPost.all(newest).stream()
-                  .filter(
-                      it -> it.post().key().writer() == writer && it.post().author().equals(author))
-                  .forEach(it -> found.put(it.post().key().sequence(), it));
-              return newest.getUnknownUser() ? Optional.empty() : Optional.of(found);
-            });
+        .map(newest -> {
+          Map<Long, LoggedPost> found = new HashMap<>();
+          LoggedPost.all(newest).stream()
+              .filter(it -> it.post().key().writer() == writer && it.post().author().equals(author))
+              .forEach(it -> found.put(it.post().key().sequence(), it));
+          return newest.getUnknownUser() ? Optional.empty() : Optional.of(found);
+        });
   }
 
   private static Query<Long> appliedIndex() {

@@ -101,17 +101,14 @@ record ArchiveReads(Request request, BlockingHandlers.Waiter waiter, PictureSour
 
     /** Waits for the first message, which has no content. */
     Iterator<ByteString> open(Request request, DownloadDocumentRequest question) {
-      waiter.await(
-          () -> {
-            call =
-                request
-                    .parley()
-                    .newCall(ParleyGrpc.getDownloadDocumentMethod(), CallOptions.DEFAULT);
-            call.start(this, new Metadata());
-            call.sendMessage(question);
-            call.halfClose();
-            return requestPiece();
-          });
+      waiter.await(() -> {
+        call =
+            request.parley().newCall(ParleyGrpc.getDownloadDocumentMethod(), CallOptions.DEFAULT);
+        call.start(this, new Metadata());
+        call.sendMessage(question);
+        call.halfClose();
+        return requestPiece();
+      });
       return new AbstractIterator<>() {
         @Override
         protected ByteString computeNext() {

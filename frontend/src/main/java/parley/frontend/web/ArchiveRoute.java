@@ -87,14 +87,12 @@ final class ArchiveRoute implements Router.Handler {
         .call(
             FormerMembersGrpc.getAuthorizeMethod(),
             credentials.toBuilder().setName(request.part("user")).build())
-        .thenCompose(
-            grant ->
-                start(
-                    request,
-                    grant.getProfile().getName(),
-                    waiter ->
-                        new FormerMemberArchive(
-                            new ArchiveReads(request, waiter, pictures), grant)));
+        .thenCompose(grant ->
+            start(
+                request,
+                grant.getProfile().getName(),
+                waiter ->
+                    new FormerMemberArchive(new ArchiveReads(request, waiter, pictures), grant)));
   }
 
   private CompletionStage<Response> forMember(Request request) {
@@ -110,14 +108,12 @@ final class ArchiveRoute implements Router.Handler {
         .call(
             ParleyGrpc.getListTokensMethod(), ListTokensRequest.newBuilder().setName(name).build())
         .thenAccept(tokens -> requireOwnToken(name, tokens))
-        .thenCompose(
-            authorized ->
-                start(
-                    request,
-                    name,
-                    waiter ->
-                        new MemberArchive(
-                            new ArchiveReads(asMember, waiter, pictures), name, domain)));
+        .thenCompose(authorized ->
+            start(
+                request,
+                name,
+                waiter ->
+                    new MemberArchive(new ArchiveReads(asMember, waiter, pictures), name, domain)));
   }
 
   /** Refuses operators, and users without a password. */
@@ -196,12 +192,11 @@ final class ArchiveRoute implements Router.Handler {
 
     private CompletionStage<Void> send(ByteString chunk) {
       response.complete(head);
-      return client.thenCompose(
-          outlet -> {
-            CompletableFuture<Void> writable = new CompletableFuture<>();
-            outlet.send(chunk, () -> writable.complete(null));
-            return writable;
-          });
+      return client.thenCompose(outlet -> {
+        CompletableFuture<Void> writable = new CompletableFuture<>();
+        outlet.send(chunk, () -> writable.complete(null));
+        return writable;
+      });
     }
 
     void end(Throwable failure) {

@@ -188,9 +188,8 @@ public final class BlockingHandlers {
       awaited = result;
       CompletableFuture.completedStage(step)
           .thenCompose(Supplier::get)
-          .handle(
-              (value, failure) ->
-                  failure == null ? result.complete(value) : result.completeExceptionally(failure));
+          .handle((value, failure) ->
+              failure == null ? result.complete(value) : result.completeExceptionally(failure));
     }
 
     private void onEnd() {

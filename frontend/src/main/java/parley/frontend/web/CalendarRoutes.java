@@ -106,30 +106,29 @@ record CalendarRoutes(LongSupplier clusterMs, Memo<CalendarFile.EventKey, String
             .setWithSeries(true)
             .setKnownVersion(known);
     return own.call(ParleyGrpc.getListUpcomingMethod(), question.build())
-        .handle(
-            (calendar, failure) -> {
-              if (failure != null && !ENDED.contains(Status.fromThrowable(failure).getCode())) {
-                throw new CompletionException(failure);
-              }
-              // A token with further rights must never be worth giving to a provider.
-              if (failure != null || !ADDRESSES.contains(own.rights())) {
-                boolean isTurnedOff =
-                    failure != null
-                        && ApiError.detail(failure, ErrorInfo.class)
-                            .filter(it -> it.getReason().equals(ErrorReason.CALENDARS_OFF.name()))
-                            .isPresent();
-                return file.subscribedAs("")
-                    .addEndNotice(clusterMs.getAsLong(), isTurnedOff)
-                    .toResponse();
-              }
-              String version = calendar.getVersion();
-              Response response =
-                  !known.isEmpty() && known.equals(version)
-                      ? new Response(304, Map.of(), new byte[0], null)
-                      : write(file, calendar);
-              return (version.isEmpty() ? response : response.with("etag", "\"" + version + style))
-                  .with("cache-control", "private, no-cache");
-            });
+        .handle((calendar, failure) -> {
+          if (failure != null && !ENDED.contains(Status.fromThrowable(failure).getCode())) {
+            throw new CompletionException(failure);
+          }
+          // A token with further rights must never be worth giving to a provider.
+          if (failure != null || !ADDRESSES.contains(own.rights())) {
+            boolean isTurnedOff =
+                failure != null
+                    && ApiError.detail(failure, ErrorInfo.class)
+                        .filter(it -> it.getReason().equals(ErrorReason.CALENDARS_OFF.name()))
+                        .isPresent();
+            return file.subscribedAs("")
+                .addEndNotice(clusterMs.getAsLong(), isTurnedOff)
+                .toResponse();
+          }
+          String version = calendar.getVersion();
+          Response response =
+              !known.isEmpty() && known.equals(version)
+                  ? new Response(304, Map.of(), new byte[0], null)
+                  : write(file, calendar);
+          return (version.isEmpty() ? response : response.with("etag", "\"" + version + style))
+              .with("cache-control", "private, no-cache");
+        });
   }
 
   private Response write(CalendarFile file, ListUpcomingResponse calendar) {

@@ -56,20 +56,19 @@ final class ClipAnswer {
     }
     ClipAnswer answer = new ClipAnswer(request, file, range);
     return file.read(range.from(), range.to())
-        .thenApply(
-            first -> {
-              Response whole =
-                  Response.file(range.to() - range.from(), client -> answer.send(client, first))
-                      .with("content-type", file.type())
-                      .with("accept-ranges", "bytes");
-              return asked.isEmpty()
-                  ? whole
-                  : whole
-                      .withStatus(206)
-                      .with(
-                          "content-range",
-                          "bytes " + range.from() + "-" + (range.to() - 1) + "/" + file.bytes());
-            });
+        .thenApply(first -> {
+          Response whole =
+              Response.file(range.to() - range.from(), client -> answer.send(client, first))
+                  .with("content-type", file.type())
+                  .with("accept-ranges", "bytes");
+          return asked.isEmpty()
+              ? whole
+              : whole
+                  .withStatus(206)
+                  .with(
+                      "content-range",
+                      "bytes " + range.from() + "-" + (range.to() - 1) + "/" + file.bytes());
+        });
   }
 
   private static Optional<Range> range(String header, int bytes) {

@@ -171,14 +171,13 @@ final class Http2Session extends ChannelInboundHandlerAdapter implements Web.Dra
   public void drain() {
     context
         .executor()
-        .execute(
-            () -> {
-              if (hasAnswered) {
-                goAway();
-              } else if (streams == 0 && !isGoingAway) {
-                awaitRequest();
-              }
-            });
+        .execute(() -> {
+          if (hasAnswered) {
+            goAway();
+          } else if (streams == 0 && !isGoingAway) {
+            awaitRequest();
+          }
+        });
   }
 
   private void goAway() {

@@ -464,17 +464,15 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
                   Unpooled.EMPTY_BUFFER,
                   head.headers(),
                   EmptyHttpHeaders.INSTANCE))
-          .addListener(
-              open -> {
-                if (open.isSuccess() && state == State.UPGRADING) {
-                  context
-                      .pipeline()
-                      .addBefore(
-                          context.name(), null, new WebSocketFrameAggregator(FRAME_BYTES_MAX));
-                  become(State.WEB_SOCKET);
-                  response.live().accept(live);
-                }
-              });
+          .addListener(open -> {
+            if (open.isSuccess() && state == State.UPGRADING) {
+              context
+                  .pipeline()
+                  .addBefore(context.name(), null, new WebSocketFrameAggregator(FRAME_BYTES_MAX));
+              become(State.WEB_SOCKET);
+              response.live().accept(live);
+            }
+          });
     } catch (WebSocketServerHandshakeException e) {
       refuse(400, "this opens no web socket: " + e.getMessage());
     }
@@ -498,12 +496,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
     }
     context
         .writeAndFlush(end)
-        .addListener(
-            sent -> {
-              if (sent.isSuccess()) {
-                peer.thread().execute(this::onSent);
-              }
-            });
+        .addListener(sent -> {
+          if (sent.isSuccess()) {
+            peer.thread().execute(this::onSent);
+          }
+        });
   }
 
   private void onSent() {

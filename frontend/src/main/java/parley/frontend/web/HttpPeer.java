@@ -108,11 +108,10 @@ final class HttpPeer {
       }
     }
     return client
-        .map(
-            address ->
-                attributes.toBuilder()
-                    .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, new InetSocketAddress(address, 0))
-                    .build())
+        .map(address ->
+            attributes.toBuilder()
+                .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, new InetSocketAddress(address, 0))
+                .build())
         .orElse(attributes);
   }
 

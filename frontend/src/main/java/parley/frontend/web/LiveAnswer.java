@@ -145,11 +145,10 @@ final class LiveAnswer implements Response.Outlet {
       isFlushDue = true;
       context
           .executor()
-          .execute(
-              () -> {
-                isFlushDue = false;
-                context.flush();
-              });
+          .execute(() -> {
+            isFlushDue = false;
+            context.flush();
+          });
     }
   }
 

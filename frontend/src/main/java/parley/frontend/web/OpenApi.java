@@ -161,11 +161,10 @@ final class OpenApi {
   private static boolean concernsPosts(Descriptor message, Set<Descriptor> seen) {
     return seen.add(message)
         && message.getFields().stream()
-            .anyMatch(
-                field ->
-                    OF_POSTS.contains(field.getName())
-                        || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                            && concernsPosts(field.getMessageType(), seen));
+            .anyMatch(field ->
+                OF_POSTS.contains(field.getName())
+                    || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                        && concernsPosts(field.getMessageType(), seen));
   }
 
   private static JsonObject featuresHeader() {

@@ -157,12 +157,11 @@ final class ParleyRoutes {
   private static void setFields(Message.Builder question, Request request) {
     request
         .query()
-        .forEach(
-            (name, values) -> {
-              if (!name.equals(Request.TOKEN) && !name.equals(Request.FEATURES)) {
-                JsonMessages.set(question, name, values);
-              }
-            });
+        .forEach((name, values) -> {
+          if (!name.equals(Request.TOKEN) && !name.equals(Request.FEATURES)) {
+            JsonMessages.set(question, name, values);
+          }
+        });
     for (Map.Entry<String, String> part : request.parts().entrySet()) {
       JsonMessages.set(question, part.getKey(), List.of(part.getValue()));
     }

@@ -69,13 +69,12 @@ final class PictureRoutes {
   private static CompletionStage<Response> logo(Request request) {
     return request
         .call(ParleyGrpc.getGetLogoMethod(), GetLogoRequest.getDefaultInstance())
-        .thenApply(
-            logo ->
-                logo.getPng().isEmpty()
-                    ? Response.redirect("/icon-192.png")
-                    : picture(logo.getPng().toByteArray())
-                        .with("cache-control", KEEP)
-                        .with(Web.POLICY, NOTHING));
+        .thenApply(logo ->
+            logo.getPng().isEmpty()
+                ? Response.redirect("/icon-192.png")
+                : picture(logo.getPng().toByteArray())
+                    .with("cache-control", KEEP)
+                    .with(Web.POLICY, NOTHING));
   }
 
   static CompletableFuture<Optional<byte[]>> avatar(String name, Executor drawing) {
@@ -93,13 +92,12 @@ final class PictureRoutes {
     if (!name.equals(asked)) {
       return clips
           .clip(name)
-          .thenCompose(
-              found ->
-                  answer(
-                      request,
-                      found.filter(clip -> asked.equals(name + clip.extension())),
-                      ONLY_MEDIA,
-                      clip -> ClipAnswer.of(request, clip, tag(request))));
+          .thenCompose(found ->
+              answer(
+                  request,
+                  found.filter(clip -> asked.equals(name + clip.extension())),
+                  ONLY_MEDIA,
+                  clip -> ClipAnswer.of(request, clip, tag(request))));
     }
     if (!request.header("accept").orElse("").contains("text/html")) {
       return answer(request, pictures, PictureFile::large);
@@ -107,25 +105,23 @@ final class PictureRoutes {
     // A client that knows no clips links to the preview, and the person who follows wants the clip.
     return clips
         .clip(name)
-        .thenCompose(
-            found ->
-                found.isPresent()
-                    ? CompletableFuture.completedStage(
-                        Response.redirect(name + found.get().extension()))
-                    : answer(request, pictures, PictureFile::large));
+        .thenCompose(found ->
+            found.isPresent()
+                ? CompletableFuture.completedStage(
+                    Response.redirect(name + found.get().extension()))
+                : answer(request, pictures, PictureFile::large));
   }
 
   private static CompletionStage<Response> answer(
       Request request, PictureSource source, UnaryOperator<byte[]> part) {
     return source
         .read(request.part("name"))
-        .thenCompose(
-            found ->
-                answer(
-                    request,
-                    found,
-                    NOTHING,
-                    file -> CompletableFuture.completedStage(picture(part.apply(file)))));
+        .thenCompose(found ->
+            answer(
+                request,
+                found,
+                NOTHING,
+                file -> CompletableFuture.completedStage(picture(part.apply(file)))));
   }
 
   private static <F> CompletionStage<Response> answer(
@@ -142,9 +138,8 @@ final class PictureRoutes {
     return (isKnown
             ? CompletableFuture.completedStage(new Response(304, Map.of(), new byte[0], null))
             : content.apply(file.get()))
-        .thenApply(
-            it ->
-                it.status() < 400 ? it.with("etag", tag(request)).with("cache-control", KEEP) : it)
+        .thenApply(it ->
+            it.status() < 400 ? it.with("etag", tag(request)).with("cache-control", KEEP) : it)
         .thenApply(it -> it.with(Web.POLICY, policy))
         .thenApply(it -> isSaved ? it.with("content-disposition", "attachment") : it);
   }

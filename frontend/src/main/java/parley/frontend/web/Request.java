@@ -524,10 +524,9 @@ public final class Request {
             head.headers(),
             head.headers());
     List<InterfaceHttpData> form =
-        Forms.parse(
-            () ->
-                new HttpPostRequestDecoder(new DefaultHttpDataFactory(false), whole)
-                    .getBodyHttpDatas());
+        Forms.parse(() ->
+            new HttpPostRequestDecoder(new DefaultHttpDataFactory(false), whole)
+                .getBodyHttpDatas());
     for (InterfaceHttpData each : form) {
       if (each instanceof Attribute field) {
         addValue(field.getName(), Forms.parse(field::getValue));

@@ -79,11 +79,10 @@ final class StaticFiles {
     }
     return content(path, request)
         .map(file -> answer(file, request))
-        .map(
-            found ->
-                name.equals(path)
-                    ? found
-                    : found.with("cache-control", "public, max-age=31536000, immutable"));
+        .map(found ->
+            name.equals(path)
+                ? found
+                : found.with("cache-control", "public, max-age=31536000, immutable"));
   }
 
   /**
@@ -100,10 +99,9 @@ final class StaticFiles {
     Response varying = page.with("vary", "accept-encoding, accept-language, cookie");
     return request
         .chosenLanguage()
-        .map(
-            chosen ->
-                "%s=%s; Path=/; SameSite=Lax; Max-Age=%d"
-                    .formatted(Language.COOKIE, chosen.tag(), CHOICE_LIFETIME.toSeconds()))
+        .map(chosen ->
+            "%s=%s; Path=/; SameSite=Lax; Max-Age=%d"
+                .formatted(Language.COOKIE, chosen.tag(), CHOICE_LIFETIME.toSeconds()))
         .map(cookie -> varying.with("set-cookie", cookie))
         .orElse(varying);
   }
@@ -159,12 +157,10 @@ final class StaticFiles {
   private static String translate(String html, Language language) {
     String languages = String.join(",", Language.offered());
     return TEXT.matcher(html)
-        .replaceAll(
-            found -> {
-              String key = Objects.requireNonNullElse(found.group(2), found.group(3));
-              return Matcher.quoteReplacement(
-                  found.group(1) + new Text(key, Map.of()).html(language));
-            })
+        .replaceAll(found -> {
+          String key = Objects.requireNonNullElse(found.group(2), found.group(3));
+          return Matcher.quoteReplacement(found.group(1) + new Text(key, Map.of()).html(language));
+        })
         .replaceFirst(
             "lang=\"en\"", language.htmlAttributes() + " data-languages=\"" + languages + "\"")
         .replaceFirst("<script ", language.scriptElement() + "$0");
@@ -196,11 +192,10 @@ final class StaticFiles {
       return null;
     }
     return WebSources.find(path)
-        .map(
-            read ->
-                path.equals("openapi.json")
-                    ? OpenApi.complete(read)
-                    : path.endsWith(".html") ? complete(read, version) : read)
+        .map(read ->
+            path.equals("openapi.json")
+                ? OpenApi.complete(read)
+                : path.endsWith(".html") ? complete(read, version) : read)
         .or(() -> catalogue(path))
         .orElse(null);
   }

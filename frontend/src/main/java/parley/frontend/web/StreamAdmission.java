@@ -61,15 +61,14 @@ final class StreamAdmission {
     CompletableFuture<Void> done = new CompletableFuture<>();
     Runnable turn =
         () ->
-            thread.execute(
-                () -> {
-                  if (!ended.isDone()) {
-                    Future<?> timeout =
-                        thread.schedule(() -> done.complete(null), turnMs, TimeUnit.MILLISECONDS);
-                    done.thenRun(() -> timeout.cancel(false));
-                    open.get().whenComplete((opened, failure) -> done.complete(null));
-                  }
-                });
+            thread.execute(() -> {
+              if (!ended.isDone()) {
+                Future<?> timeout =
+                    thread.schedule(() -> done.complete(null), turnMs, TimeUnit.MILLISECONDS);
+                done.thenRun(() -> timeout.cancel(false));
+                open.get().whenComplete((opened, failure) -> done.complete(null));
+              }
+            });
     done.thenRun(() -> leave(owner, turn));
     enter(owner, turn);
     ended.thenRun(() -> done.complete(null));

@@ -73,16 +73,15 @@ final class StreamQueue {
   private static void begin(Response.Outlet client, CompletionStage<Response> actual) {
     // Some proxies pass the headers on only with the first bytes of the body.
     client.add(": queued\n\n");
-    actual.thenAccept(
-        response -> {
-          if (response.live() != null) {
-            response.live().accept(client);
-          } else {
-            String error = new String(response.body(), StandardCharsets.UTF_8);
-            client.add(
-                ": %d %s\n\n".formatted(response.status(), error.lines().findFirst().orElse("")));
-            client.end();
-          }
-        });
+    actual.thenAccept(response -> {
+      if (response.live() != null) {
+        response.live().accept(client);
+      } else {
+        String error = new String(response.body(), StandardCharsets.UTF_8);
+        client.add(
+            ": %d %s\n\n".formatted(response.status(), error.lines().findFirst().orElse("")));
+        client.end();
+      }
+    });
   }
 }

@@ -58,17 +58,15 @@ class StreamingAnswer<R> extends ClientCall.Listener<R> {
     sent =
         CompletableFuture.completedStage(message)
             .thenCompose(text)
-            .thenCompose(
-                words -> {
-                  begin();
-                  return client.thenAccept(to -> to.send(words, () -> call.request(1)));
-                });
-    sent.exceptionally(
-        why -> {
-          Bugs.maybeReport("A live stream", why);
-          call.cancel("a message cannot be handed on", why);
-          return null;
-        });
+            .thenCompose(words -> {
+              begin();
+              return client.thenAccept(to -> to.send(words, () -> call.request(1)));
+            });
+    sent.exceptionally(why -> {
+      Bugs.maybeReport("A live stream", why);
+      call.cancel("a message cannot be handed on", why);
+      return null;
+    });
   }
 
   @Override
@@ -88,10 +86,9 @@ class StreamingAnswer<R> extends ClientCall.Listener<R> {
     } else {
       response.completeExceptionally(why);
     }
-    client.thenAccept(
-        to -> {
-          to.send(well ? "" : farewell(why), () -> {});
-          to.end();
-        });
+    client.thenAccept(to -> {
+      to.send(well ? "" : farewell(why), () -> {});
+      to.end();
+    });
   }
 }

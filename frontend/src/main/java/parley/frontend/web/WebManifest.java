@@ -35,14 +35,12 @@ final class WebManifest implements Router.Handler {
   public CompletionStage<Response> answer(Request request) {
     return request
         .call(ParleyGrpc.getGetCommunityMethod(), GetCommunityRequest.getDefaultInstance())
-        .thenCompose(
-            community -> {
-              lastName = community.getName();
-              return community.getLogoPath().equals(lastLogo.getPath())
-                  ? CompletableFuture.completedStage(lastLogo)
-                  : request.call(
-                      ParleyGrpc.getGetLogoMethod(), GetLogoRequest.getDefaultInstance());
-            })
+        .thenCompose(community -> {
+          lastName = community.getName();
+          return community.getLogoPath().equals(lastLogo.getPath())
+              ? CompletableFuture.completedStage(lastLogo)
+              : request.call(ParleyGrpc.getGetLogoMethod(), GetLogoRequest.getDefaultInstance());
+        })
         .thenAccept(logo -> lastLogo = logo)
         .runAfterEither(request.after(TIMEOUT), () -> {})
         .handle((done, outage) -> named(lastName, lastLogo));

@@ -110,20 +110,19 @@ class FrontendTest {
   @Tag("system")
   void anAddressThatCannotBeHadIsAnError() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      assertThatThrownBy(
-              () ->
-                  new Frontend(
-                      1,
-                      Map.of(1, new InetSocketAddress("127.0.0.1", 1)),
-                      Set.of(1),
-                      new InetSocketAddress("127.0.0.1", taken.getLocalPort()),
-                      new InetSocketAddress("127.0.0.1", 0),
-                      Settings.defaults(),
-                      FakeCluster.filesWithoutClips(Path.of("none")),
-                      "",
-                      Tls.NONE,
-                      OwnHost.UNSEEN,
-                      new Ends(new ArrayList<>())))
+      assertThatThrownBy(() ->
+              new Frontend(
+                  1,
+                  Map.of(1, new InetSocketAddress("127.0.0.1", 1)),
+                  Set.of(1),
+                  new InetSocketAddress("127.0.0.1", taken.getLocalPort()),
+                  new InetSocketAddress("127.0.0.1", 0),
+                  Settings.defaults(),
+                  FakeCluster.filesWithoutClips(Path.of("none")),
+                  "",
+                  Tls.NONE,
+                  OwnHost.UNSEEN,
+                  new Ends(new ArrayList<>())))
           .isInstanceOf(IOException.class);
     }
   }

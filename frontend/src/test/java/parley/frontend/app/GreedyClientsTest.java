@@ -33,26 +33,24 @@ class GreedyClientsTest {
       cluster.store().createUsers("modest");
       ParleyClient modest = cluster.parleyClient(1);
       ParleyClient greedy = cluster.parleyClient(1);
-      runUntilAsserted(
-          () -> {
-            List<Future<User>> answers = new ArrayList<>();
-            for (int i = 0; i < 100; i++) {
-              answers.add(greedy.begin(ParleyGrpc.getGetUserMethod(), QUESTION));
-            }
-            assertThat(modest.call(ParleyGrpc.getGetUserMethod(), QUESTION).getName())
-                .isEqualTo("modest");
-            for (int i = 0; i < 100; i++) {
-              answers.add(greedy.begin(ParleyGrpc.getGetUserMethod(), QUESTION));
-            }
-            assertThat(answers.stream().map(GreedyClientsTest::end))
-                .anySatisfy(
-                    end -> {
-                      assertThat(end.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-                      assertThat(end.getDescription())
-                          .startsWith("too many calls: ")
-                          .contains("the limit is 5 per second for a user", "try again in ");
-                    });
-          });
+      runUntilAsserted(() -> {
+        List<Future<User>> answers = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+          answers.add(greedy.begin(ParleyGrpc.getGetUserMethod(), QUESTION));
+        }
+        assertThat(modest.call(ParleyGrpc.getGetUserMethod(), QUESTION).getName())
+            .isEqualTo("modest");
+        for (int i = 0; i < 100; i++) {
+          answers.add(greedy.begin(ParleyGrpc.getGetUserMethod(), QUESTION));
+        }
+        assertThat(answers.stream().map(GreedyClientsTest::end))
+            .anySatisfy(end -> {
+              assertThat(end.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+              assertThat(end.getDescription())
+                  .startsWith("too many calls: ")
+                  .contains("the limit is 5 per second for a user", "try again in ");
+            });
+      });
     }
   }
 

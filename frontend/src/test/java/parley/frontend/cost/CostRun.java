@@ -126,11 +126,10 @@ final class CostRun implements AutoCloseable {
     row.option(Option.SHOWS).ifPresent(text -> find(row, text, response));
     row.option(Option.KEEP)
         .map(keep -> keep.split(" "))
-        .ifPresent(
-            keep -> {
-              String field = "\\b" + keep[1] + "\"?: ?\"?([^\"\\s,]+)";
-              values.put(keep[0], find(row, field, response).group(1));
-            });
+        .ifPresent(keep -> {
+          String field = "\\b" + keep[1] + "\"?: ?\"?([^\"\\s,]+)";
+          values.put(keep[0], find(row, field, response).group(1));
+        });
   }
 
   private static Matcher find(Row row, String regex, String response) {
@@ -192,11 +191,10 @@ final class CostRun implements AutoCloseable {
   private String expand(Row row, String text) {
     return VARIABLE
         .matcher(text)
-        .replaceAll(
-            name ->
-                Matcher.quoteReplacement(
-                    Objects.requireNonNull(
-                        values.get(name.group(1)),
-                        () -> row + ": no earlier row keeps " + name.group())));
+        .replaceAll(name ->
+            Matcher.quoteReplacement(
+                Objects.requireNonNull(
+                    values.get(name.group(1)),
+                    () -> row + ": no earlier row keeps " + name.group())));
   }
 }

@@ -130,12 +130,11 @@ class RequestCostTest {
       String request =
           "user: '%s' cursor: '%s' with_inbox: true with_messages: true with_filters: true"
               + " count_announcements: true with_post_alerts: true %s";
-      tokens.forEach(
-          (user, token) ->
-              streams.add(
-                  cluster
-                      .groupClient(1, "Bearer " + token)
-                      .watch(request.formatted(user, cursor, options))));
+      tokens.forEach((user, token) ->
+          streams.add(
+              cluster
+                  .groupClient(1, "Bearer " + token)
+                  .watch(request.formatted(user, cursor, options))));
       Simulation.runUntil(() -> streams.stream().noneMatch(one -> one.texts().isEmpty()));
     }
 

@@ -142,10 +142,9 @@ final class School {
         author,
         store.commit(
             parent
-                .map(
-                    it ->
-                        post.with(new More(it.index(), it.author(), List.of(), ""))
-                            .withParent(it.index()))
+                .map(it ->
+                    post.with(new More(it.index(), it.author(), List.of(), ""))
+                        .withParent(it.index()))
                 .orElse(post)));
   }
 

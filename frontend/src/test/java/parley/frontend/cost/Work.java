@@ -47,10 +47,8 @@ record Work(Map<Unit, Map<String, Long>> counts) implements Serializable {
   List<String> growthSince(Work small) {
     return Arrays.stream(Unit.values())
         .filter(unit -> hasGrown(unit, small))
-        .map(
-            unit ->
-                "%s %d -> %d (%s)"
-                    .formatted(unit, small.total(unit), total(unit), causes(unit, small)))
+        .map(unit ->
+            "%s %d -> %d (%s)".formatted(unit, small.total(unit), total(unit), causes(unit, small)))
         .toList();
   }
 

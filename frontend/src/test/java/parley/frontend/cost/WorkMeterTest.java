@@ -61,18 +61,17 @@ class WorkMeterTest {
   @Test
   void theFakeStorageCostsWhatItReturns() throws Exception {
     Work work =
-        MeteredLoader.call(
-            () -> {
-              MemoryTimeline timeline = new MemoryTimeline();
-              timeline.commit(new Command.CreateUser("ann"), new Command.CreateUser("bob"));
-              for (int i = 0; i < 100; i++) {
-                timeline.commit(new Command.Post(i < 3 ? "ann" : "bob", "hello", 0, 0, false));
-              }
-              TimelineReads reads = timeline.reads();
-              TimelineReads.Selection byAnn =
-                  TimelineReads.Selection.newest(Followees.only(0), reads.appliedIndex(), 20);
-              return WorkMeter.measure(() -> reads.posts(byAnn));
-            });
+        MeteredLoader.call(() -> {
+          MemoryTimeline timeline = new MemoryTimeline();
+          timeline.commit(new Command.CreateUser("ann"), new Command.CreateUser("bob"));
+          for (int i = 0; i < 100; i++) {
+            timeline.commit(new Command.Post(i < 3 ? "ann" : "bob", "hello", 0, 0, false));
+          }
+          TimelineReads reads = timeline.reads();
+          TimelineReads.Selection byAnn =
+              TimelineReads.Selection.newest(Followees.only(0), reads.appliedIndex(), 20);
+          return WorkMeter.measure(() -> reads.posts(byAnn));
+        });
 
     assertThat(work.total(Unit.STORAGE_READS)).isEqualTo(3);
     assertThat(work.total(Unit.STEPS)).isZero();

@@ -278,12 +278,9 @@ class FanoutTest {
     for (Session session : sessions) {
       List<Long> needed =
           LongStream.rangeClosed(session.subscription.startIndex() + 1, log.size())
-              .filter(
-                  index ->
-                      isNeeded(
-                          (Messaged) log.get((int) index - 1),
-                          mentions.count(index) > 1,
-                          session.user))
+              .filter(index ->
+                  isNeeded(
+                      (Messaged) log.get((int) index - 1), mentions.count(index) > 1, session.user))
               .boxed()
               .toList();
       assertThat(session.messages).isSorted().doesNotHaveDuplicates().containsAll(needed);

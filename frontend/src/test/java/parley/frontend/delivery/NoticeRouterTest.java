@@ -147,10 +147,9 @@ class NoticeRouterTest extends MastodonTest {
     assertThat(withInboxes(2)).isLessThan(crowd.size() / 2);
     runUntil(() -> withInboxes(2) == crowd.size());
     assertThat(crowd)
-        .allMatch(
-            one ->
-                one.received().stream()
-                    .anyMatch(event -> event.getAnnouncementIndex() == announcement));
+        .allMatch(one ->
+            one.received().stream()
+                .anyMatch(event -> event.getAnnouncementIndex() == announcement));
 
     commit(new Command.RemovePost("alice", announcement));
     assertThat(crowd)
@@ -194,11 +193,10 @@ class NoticeRouterTest extends MastodonTest {
   private static List<String> notices(WatchStream watch) {
     return watch.received().stream()
         .filter(event -> event.hasEdited() || event.hasRemoved())
-        .map(
-            event ->
-                event.hasEdited()
-                    ? "edited " + event.getEdited().getIndex()
-                    : "removed " + event.getRemoved().getIndex())
+        .map(event ->
+            event.hasEdited()
+                ? "edited " + event.getEdited().getIndex()
+                : "removed " + event.getRemoved().getIndex())
         .toList();
   }
 }

@@ -73,11 +73,10 @@ class BugsTest {
 
   @Test
   void aBugInTheCallbackOfAQuerySparesOtherCalls() throws Exception {
-    store.alterReplies(
-        reply ->
-            reply instanceof HistoryReply page
-                ? page.toBuilder().setDetailedPosts(0, ByteString.fromHex("ff")).build()
-                : reply);
+    store.alterReplies(reply ->
+        reply instanceof HistoryReply page
+            ? page.toBuilder().setDetailedPosts(0, ByteString.fromHex("ff")).build()
+            : reply);
     var other = ann.begin(ParleyGrpc.getGetPostMethod(), "index: " + post);
     assertInternal(() -> ann.call(ParleyGrpc.getListPostsMethod(), "author: 'ann'"));
     assertThat(finished(other).get().getText()).isEqualTo("first");

@@ -992,11 +992,10 @@ public final class FakeStore implements AutoCloseable {
   private <Q, A> ServerMethodDefinition<Q, A> directed(
       int host, ServerMethodDefinition<Q, A> method) {
     String name = method.getMethodDescriptor().getFullMethodName();
-    return method.withServerCallHandler(
-        (call, headers) -> {
-          var real = (ServerMethodDefinition<Q, A>) hosts.get(host).queries.getMethod(name);
-          return new Question<>(host, call).passTo(real.getServerCallHandler(), headers);
-        });
+    return method.withServerCallHandler((call, headers) -> {
+      var real = (ServerMethodDefinition<Q, A>) hosts.get(host).queries.getMethod(name);
+      return new Question<>(host, call).passTo(real.getServerCallHandler(), headers);
+    });
   }
 
   /** One call of the real service. It runs under the store's lock, with the faults of the test. */

@@ -95,12 +95,11 @@ final class MemoryExchange<T> extends SimpleChannelInboundHandler<HttpObject>
       channel.writeAndFlush(sent);
     }
     var unused =
-        response.whenComplete(
-            (done, failure) -> {
-              if (response.isCancelled()) {
-                cancel();
-              }
-            });
+        response.whenComplete((done, failure) -> {
+          if (response.isCancelled()) {
+            cancel();
+          }
+        });
     return response;
   }
 

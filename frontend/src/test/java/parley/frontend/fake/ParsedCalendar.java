@@ -28,10 +28,9 @@ public final class ParsedCalendar {
     Calendar calendar = new CalendarBuilder().build(new StringReader(file));
     assertThat(calendar.validate().getEntries()).as(file).isEmpty();
     return calendar.getComponents(Component.VEVENT).stream()
-        .map(
-            event ->
-                event.getProperties().stream()
-                    .collect(Collectors.toMap(Property::getName, Property::getValue)))
+        .map(event ->
+            event.getProperties().stream()
+                .collect(Collectors.toMap(Property::getName, Property::getValue)))
         .toList();
   }
 }

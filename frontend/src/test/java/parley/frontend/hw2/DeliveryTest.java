@@ -143,11 +143,10 @@ class DeliveryTest {
     store.post("author", "hello");
     runUntil(() -> reader.texts().contains("hello"));
     // After a while the frontend tries its own replica again, and stays while nothing is missing.
-    runUntil(
-        () -> {
-          store.post("author", "more");
-          return store.tailsOf(2) == 0;
-        });
+    runUntil(() -> {
+      store.post("author", "more");
+      return store.tailsOf(2) == 0;
+    });
   }
 
   @Test

@@ -105,11 +105,10 @@ class MessengerInterfaceTest {
     runUntil(() -> chat.received().size() >= 20);
     List<Message> expected =
         IntStream.range(5, 25)
-            .mapToObj(
-                i ->
-                    Message.newBuilder()
-                        .setMsg("2024-01-01T00:00:00Z :: hist-author:post " + i)
-                        .build())
+            .mapToObj(i ->
+                Message.newBuilder()
+                    .setMsg("2024-01-01T00:00:00Z :: hist-author:post " + i)
+                    .build())
             .toList();
     assertThat(chat.received()).isEqualTo(expected);
   }
@@ -380,15 +379,14 @@ class MessengerInterfaceTest {
     TestClient client = loggedIn("latin");
     byte[] latin1 = {0x0a, 0x01, (byte) 0xe4};
     assertInvalid(
-        failure(
-            () ->
-                ClientCalls.blockingUnaryCall(
-                    client.channel(),
-                    MessengerServerGrpc.getLoginMethod().toBuilder(
-                            new EncodedMarshaller(), new EncodedMarshaller())
-                        .build(),
-                    CallOptions.DEFAULT,
-                    latin1)),
+        failure(() ->
+            ClientCalls.blockingUnaryCall(
+                client.channel(),
+                MessengerServerGrpc.getLoginMethod().toBuilder(
+                        new EncodedMarshaller(), new EncodedMarshaller())
+                    .build(),
+                CallOptions.DEFAULT,
+                latin1)),
         "the request can't be read: it must be valid UTF-8, and smaller than 128 KB");
     assertThat(ByteString.copyFrom(latin1).isValidUtf8()).isFalse();
   }

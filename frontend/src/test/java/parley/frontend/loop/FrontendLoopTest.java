@@ -85,13 +85,12 @@ class FrontendLoopTest {
   void workThatHasMoreToDoRunsAgainAtOnceAndTasksInBetween() {
     AtomicInteger left = new AtomicInteger(100);
     AtomicInteger when = new AtomicInteger(-1);
-    loop.addWork(
-        () -> {
-          if (left.get() == 50) {
-            loop.execute(() -> when.set(left.get()));
-          }
-          return left.decrementAndGet() > 0;
-        });
+    loop.addWork(() -> {
+      if (left.get() == 50) {
+        loop.execute(() -> when.set(left.get()));
+      }
+      return left.decrementAndGet() > 0;
+    });
     loop.start();
     loop.runUntilIdle();
     assertThat(left.get() <= 0).isTrue();
@@ -105,12 +104,11 @@ class FrontendLoopTest {
     Runnable last = () -> seen.add("last");
     loop.atEndOfEachTurn(() -> seen.add("flush"));
 
-    loop.addWork(
-        () -> {
-          seen.add("work");
-          loop.atEndOfTurn(last);
-          return false;
-        });
+    loop.addWork(() -> {
+      seen.add("work");
+      loop.atEndOfTurn(last);
+      return false;
+    });
     loop.atEndOfTurn(last);
     loop.start();
     loop.runUntilIdle();
@@ -121,10 +119,9 @@ class FrontendLoopTest {
   void aTaskThatThrowsEndsTheLoopAndIsReported() {
     loop.start();
     RuntimeException bug = new IllegalStateException("bug");
-    loop.execute(
-        () -> {
-          throw bug;
-        });
+    loop.execute(() -> {
+      throw bug;
+    });
     loop.runUntilIdle();
     assertThat(!broken.isEmpty()).isTrue();
     assertThat(broken).containsExactly(bug);

@@ -17,12 +17,10 @@ class HandlerPoolTest {
   /** The first letter of a name is the client. */
   private boolean offer(String... names) {
     return Stream.of(names)
-        .allMatch(
-            name -> {
-              tasks.put(
-                  name, new HandlerPool.Task(name.substring(0, 1), 1, () -> started.add(name)));
-              return pool.offer(tasks.get(name));
-            });
+        .allMatch(name -> {
+          tasks.put(name, new HandlerPool.Task(name.substring(0, 1), 1, () -> started.add(name)));
+          return pool.offer(tasks.get(name));
+        });
   }
 
   @Test

@@ -343,13 +343,12 @@ class ConversationTest extends MastodonTest {
   void aMuteEndsWhenTheAppSaysSo() throws Exception {
     cluster.store().setTime(1_800_000_000_000L);
     String mutes = "GET /api/v1/mutes";
-    runUntil(
-        () -> {
-          json(alice, "POST /api/v1/accounts/2/mute", "duration", "3600");
-          return fieldsOfEach(json(alice, mutes), "mute_expires_at")
-              .get(0)
-              .startsWith("2027-01-15T09:");
-        });
+    runUntil(() -> {
+      json(alice, "POST /api/v1/accounts/2/mute", "duration", "3600");
+      return fieldsOfEach(json(alice, mutes), "mute_expires_at")
+          .get(0)
+          .startsWith("2027-01-15T09:");
+    });
     cluster.store().setTime(1_800_004_000_000L);
     runUntil(() -> ids(alice, mutes).isEmpty());
     json(alice, "POST /api/v1/accounts/2/mute");

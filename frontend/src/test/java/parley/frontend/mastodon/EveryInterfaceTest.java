@@ -197,11 +197,10 @@ class EveryInterfaceTest extends MastodonTest {
         String result = expected.result().replace("PARENT", "" + parent);
         // Only the errors of parley.v1 have reasons.
         boolean hasReasons = way != Way.HW2 && !way.isApp();
-        checks.add(
-            () ->
-                assertThat(result(way, draft))
-                    .as("%s: %s", way, expected.why())
-                    .isEqualTo(hasReasons ? result : result.replaceFirst("^([A-Z_]+) .*", "$1")));
+        checks.add(() ->
+            assertThat(result(way, draft))
+                .as("%s: %s", way, expected.why())
+                .isEqualTo(hasReasons ? result : result.replaceFirst("^([A-Z_]+) .*", "$1")));
       }
     }
     assertAll(checks);
@@ -263,13 +262,12 @@ class EveryInterfaceTest extends MastodonTest {
     return names.stream()
         .map(stored.getDescriptorForType()::findFieldByName)
         .filter(field -> field != null && stored.hasField(field))
-        .map(
-            field ->
-                field.getName()
-                    + ": "
-                    + (stored.getField(field) instanceof String text
-                        ? "'" + text + "'"
-                        : stored.getField(field)))
+        .map(field ->
+            field.getName()
+                + ": "
+                + (stored.getField(field) instanceof String text
+                    ? "'" + text + "'"
+                    : stored.getField(field)))
         .collect(Collectors.joining(" "));
   }
 

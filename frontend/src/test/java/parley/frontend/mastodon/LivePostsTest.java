@@ -181,10 +181,8 @@ class LivePostsTest extends MastodonTest {
 
   private List<String> kindsFor(Audience audience) {
     return kinds.stream()
-        .filter(
-            kind ->
-                audience == Audience.EVERYBODY
-                    || !kind.matches(".*(reply_to|unlisted|quote_policy).*"))
+        .filter(kind ->
+            audience == Audience.EVERYBODY || !kind.matches(".*(reply_to|unlisted|quote_policy).*"))
         .filter(kind -> audience != Audience.FOLLOWERS || !kind.contains("announce"))
         .toList();
   }

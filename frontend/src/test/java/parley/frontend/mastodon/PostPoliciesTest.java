@@ -269,13 +269,12 @@ class PostPoliciesTest extends MastodonTest {
     assertThat(refusal(as(bob, CREATE, answer))).startsWith(CLOSED);
 
     store.setTime(dueMs);
-    runUntil(
-        () ->
-            !store.posts("carol").isEmpty()
-                && ScheduledPosts.decode(store.records("bob", RecordKind.SCHEDULED_POST).get(0))
-                        .orElseThrow()
-                        .getFailure()
-                    != 0);
+    runUntil(() ->
+        !store.posts("carol").isEmpty()
+            && ScheduledPosts.decode(store.records("bob", RecordKind.SCHEDULED_POST).get(0))
+                    .orElseThrow()
+                    .getFailure()
+                != 0);
     assertThat(store.posts("bob")).isEmpty();
     assertMayQuote(bob, ids(bob, "GET /api/v1/timelines/public").get(0), false);
   }

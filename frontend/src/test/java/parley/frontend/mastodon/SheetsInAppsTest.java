@@ -186,11 +186,10 @@ class SheetsInAppsTest extends MastodonTest {
 
     assertThat(json(bob, "GET /api/v1/notifications").getAsJsonArray())
         .hasSize(2)
-        .allSatisfy(
-            each ->
-                assertThat(fields(each, "type", "status.poll.voted", "status.content"))
-                    .startsWith("mention false <p>You are not signed up.")
-                    .contains("Full: Drive"));
+        .allSatisfy(each ->
+            assertThat(fields(each, "type", "status.poll.voted", "status.content"))
+                .startsWith("mention false <p>You are not signed up.")
+                .contains("Full: Drive"));
     vote(bob, id, "1");
     assertThat(as(bob, "GET /api/v1/notifications").body()).doesNotContain("not signed up");
   }

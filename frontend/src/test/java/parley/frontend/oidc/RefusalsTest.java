@@ -44,11 +44,10 @@ class RefusalsTest extends SignOnFixture {
     pass(HOUR);
     assertThat(administrators()).containsExactly("head");
     assertThat(admits(code)).isFalse();
-    assertThatThrownBy(
-            () ->
-                bob.call(
-                    ParleyGrpc.getJoinGroupMethod(),
-                    "user: 'bob' group: 'teachers' invitation: '%s'".formatted(code)))
+    assertThatThrownBy(() ->
+            bob.call(
+                ParleyGrpc.getJoinGroupMethod(),
+                "user: 'bob' group: 'teachers' invitation: '%s'".formatted(code)))
         .hasMessageContaining("link");
 
     setGroups("ann", "it");

@@ -327,13 +327,12 @@ class SignInFlowTest {
     "nbf,1500001000"
   })
   void aWrongOrMissingClaimIsRefused(String claim, String value) throws Exception {
-    provider.setIdTokens(
-        claims -> {
-          claims.compute(
-              claim,
-              (name, old) -> value != null && value.matches("\\d+") ? Long.valueOf(value) : value);
-          return provider.sign(claims);
-        });
+    provider.setIdTokens(claims -> {
+      claims.compute(
+          claim,
+          (name, old) -> value != null && value.matches("\\d+") ? Long.valueOf(value) : value);
+      return provider.sign(claims);
+    });
     assertRefused(ann.signOn(), 400, "not valid");
   }
 
@@ -416,12 +415,11 @@ class SignInFlowTest {
         });
     Browser http = cluster.browser(1);
     var waiting =
-        Stream.generate(
-                () ->
-                    http.client()
-                        .sendAsync(
-                            http.request(callback).header("cookie", ann.cookie).build(),
-                            BodyHandlers.ofString()))
+        Stream.generate(() ->
+                http.client()
+                    .sendAsync(
+                        http.request(callback).header("cookie", ann.cookie).build(),
+                        BodyHandlers.ofString()))
             .limit(40)
             .toList();
     Simulation.settle();
@@ -436,10 +434,8 @@ class SignInFlowTest {
         .isEqualTo(200);
     assertThat(http.get("/readyz").statusCode()).isEqualTo(200);
     timeout.complete(null);
-    waiting.forEach(
-        page ->
-            assertRefused(
-                ann.show(Simulation.finished(page).join()), 503, "does not work right now"));
+    waiting.forEach(page ->
+        assertRefused(ann.show(Simulation.finished(page).join()), 503, "does not work right now"));
   }
 
   @ParameterizedTest

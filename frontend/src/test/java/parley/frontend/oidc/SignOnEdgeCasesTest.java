@@ -317,11 +317,10 @@ class SignOnEdgeCasesTest extends SignOnFixture {
   @Test
   void numericSubjectsThatRoundToOneValueAreRefused() throws Exception {
     start();
-    provider.setIdTokens(
-        claims -> {
-          claims.put("sub", new BigInteger("110000000000000000001"));
-          return provider.sign(claims);
-        });
+    provider.setIdTokens(claims -> {
+      claims.put("sub", new BigInteger("110000000000000000001"));
+      return provider.sign(claims);
+    });
 
     assertThat(visitor("ann").signOn().page.statusCode()).isEqualTo(400);
   }

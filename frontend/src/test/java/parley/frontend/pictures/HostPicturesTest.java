@@ -100,8 +100,7 @@ class HostPicturesTest {
     assertThat(read("../" + NAME)).isEmpty();
     assertThatThrownBy(() -> read(NAME))
         .hasCauseInstanceOf(io.grpc.StatusRuntimeException.class)
-        .satisfies(
-            why ->
-                assertThat(Status.fromThrowable(why).getCode()).isEqualTo(Status.Code.UNAVAILABLE));
+        .satisfies(why ->
+            assertThat(Status.fromThrowable(why).getCode()).isEqualTo(Status.Code.UNAVAILABLE));
   }
 }

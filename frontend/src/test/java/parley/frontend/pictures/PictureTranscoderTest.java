@@ -191,12 +191,11 @@ class PictureTranscoderTest {
   private static void assertNear(Color actual, Color expected) {
     assertThat(new int[] {actual.getRed(), actual.getGreen(), actual.getBlue()})
         .as(actual + " is about " + expected)
-        .satisfies(
-            rgb -> {
-              assertThat(rgb[0]).isBetween(expected.getRed() - 12, expected.getRed() + 12);
-              assertThat(rgb[1]).isBetween(expected.getGreen() - 12, expected.getGreen() + 12);
-              assertThat(rgb[2]).isBetween(expected.getBlue() - 12, expected.getBlue() + 12);
-            });
+        .satisfies(rgb -> {
+          assertThat(rgb[0]).isBetween(expected.getRed() - 12, expected.getRed() + 12);
+          assertThat(rgb[1]).isBetween(expected.getGreen() - 12, expected.getGreen() + 12);
+          assertThat(rgb[2]).isBetween(expected.getBlue() - 12, expected.getBlue() + 12);
+        });
   }
 
   @Test

@@ -111,11 +111,10 @@ class PreviewWorkerTest {
   @Test
   void aBugInAJobsStepOnTheLoopFailsOnlyThatJob() {
     advance(AMPLE); // Other workers read the log when their terms begin.
-    store.alterReplies(
-        reply ->
-            reply instanceof LookupReply found
-                ? found.toBuilder().addCommands(IndexedEntry.getDefaultInstance()).build()
-                : reply);
+    store.alterReplies(reply ->
+        reply instanceof LookupReply found
+            ? found.toBuilder().addCommands(IndexedEntry.getDefaultInstance()).build()
+            : reply);
     store.post("ann", TEA);
     advance(AMPLE);
     BugCheck.expect(1);

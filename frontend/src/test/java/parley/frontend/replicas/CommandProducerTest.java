@@ -56,14 +56,13 @@ class CommandProducerTest {
       answered.put(name, new ArrayList<>());
       lanes.put(
           name,
-          lane(
-              (command, outcome, index) -> {
-                String text = ((Command.Post) command).text();
-                answered.get(name).add(text);
-                if (outcome.equals(new Verdict.Decided(Outcome.NO_SUCH_POST))) {
-                  refused.add(name + text);
-                }
-              }));
+          lane((command, outcome, index) -> {
+            String text = ((Command.Post) command).text();
+            answered.get(name).add(text);
+            if (outcome.equals(new Verdict.Decided(Outcome.NO_SUCH_POST))) {
+              refused.add(name + text);
+            }
+          }));
     }
     for (int step = 0; step < 4_000; step++) {
       if (step < 2_000) {
@@ -380,11 +379,10 @@ class CommandProducerTest {
     }
 
     private void refuse(Submission submission) {
-      answers.add(
-          () ->
-              assertThat(producer.onResend(submission.firstSequence(), last + 1))
-                  .as("a complaint")
-                  .isEmpty());
+      answers.add(() ->
+          assertThat(producer.onResend(submission.firstSequence(), last + 1))
+              .as("a complaint")
+              .isEmpty());
     }
 
     private void apply(Submission submission) {
@@ -400,16 +398,15 @@ class CommandProducerTest {
               .add(entry.getPost().getText());
         }
       }
-      answers.add(
-          () ->
-              assertThat(
-                      producer.onResults(
-                          submission.firstSequence(),
-                          Collections.nCopies(submission.count(), Outcome.DONE),
-                          0,
-                          0))
-                  .as("a complaint")
-                  .isEmpty());
+      answers.add(() ->
+          assertThat(
+                  producer.onResults(
+                      submission.firstSequence(),
+                      Collections.nCopies(submission.count(), Outcome.DONE),
+                      0,
+                      0))
+              .as("a complaint")
+              .isEmpty());
     }
 
     private final class Stream implements SubmitStream {

@@ -67,11 +67,10 @@ class TailBacklogTest {
   @Test
   void readsOnAtAnotherReplicaFromWhereTheFirstOneFailed() {
     Backlog.Reader[] reader = new Backlog.Reader[1];
-    loop.execute(
-        () -> {
-          reader[0] = backlog.open(2, runs::add, () -> broken.add(new AssertionError("data loss")));
-          reader[0].next();
-        });
+    loop.execute(() -> {
+      reader[0] = backlog.open(2, runs::add, () -> broken.add(new AssertionError("data loss")));
+      reader[0].next();
+    });
     runUntil(() -> runs.size() == 1);
     store.stop(2);
     while (texts().size() < 1_000) {

@@ -929,11 +929,10 @@ class CallErrorTest {
   private static String repeat(String text) {
     return REPEATED
         .matcher(text.strip().replace("KEY", KEY).replace("LARGE_FILTER", LARGE_FILTER))
-        .replaceAll(
-            found -> {
-              String repeated = found.group(1) == null ? found.group(2) : found.group(1);
-              return Matcher.quoteReplacement(repeated.repeat(Integer.parseInt(found.group(3))));
-            });
+        .replaceAll(found -> {
+          String repeated = found.group(1) == null ? found.group(2) : found.group(1);
+          return Matcher.quoteReplacement(repeated.repeat(Integer.parseInt(found.group(3))));
+        });
   }
 
   static Stream<MethodDescriptor<?, ?>> methods() {
@@ -997,9 +996,8 @@ class CallErrorTest {
                 .collect(Collectors.toSet()))
         .containsExactlyInAnyOrderElementsOf(
             methods()
-                .flatMap(
-                    method ->
-                        fields("", request(method)).map(f -> method.getBareMethodName() + " " + f))
+                .flatMap(method ->
+                    fields("", request(method)).map(f -> method.getBareMethodName() + " " + f))
                 .filter(field -> !field.matches(NEVER_INVALID))
                 .toList());
   }
@@ -1092,18 +1090,17 @@ class CallErrorTest {
   private static Stream<String> fields(String prefix, Descriptor message) {
     return message.getFields().stream()
         .filter(field -> field.getJavaType() != JavaType.BOOLEAN)
-        .flatMap(
-            field -> {
-              String path = prefix + field.getName();
-              // These calls name the fields of their post as CreatePost does.
-              String outer =
-                  message.getName().matches("(CreateGroup|Schedule)PostRequest") ? "" : path + ".";
-              Stream<String> inner =
-                  field.getJavaType() == JavaType.MESSAGE && !isTime(field)
-                      ? fields(outer, field.getMessageType())
-                      : Stream.empty();
-              return Stream.concat(Stream.of(path), inner);
-            });
+        .flatMap(field -> {
+          String path = prefix + field.getName();
+          // These calls name the fields of their post as CreatePost does.
+          String outer =
+              message.getName().matches("(CreateGroup|Schedule)PostRequest") ? "" : path + ".";
+          Stream<String> inner =
+              field.getJavaType() == JavaType.MESSAGE && !isTime(field)
+                  ? fields(outer, field.getMessageType())
+                  : Stream.empty();
+          return Stream.concat(Stream.of(path), inner);
+        });
   }
 
   private static boolean isTime(FieldDescriptor field) {

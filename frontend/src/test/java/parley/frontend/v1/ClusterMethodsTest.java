@@ -49,10 +49,9 @@ class ClusterMethodsTest {
       cluster.store().changePrimary(3);
       cluster.store().stop(1);
       runUntil(() -> roles(ask(client)).equals(List.of("", "standby", "primary")));
-      runUntil(
-          () ->
-              events(ask(client))
-                  .containsAll(List.of("Host 3 became primary.", "Host 1 does not answer.")));
+      runUntil(() ->
+          events(ask(client))
+              .containsAll(List.of("Host 3 became primary.", "Host 1 does not answer.")));
     }
   }
 
@@ -77,11 +76,10 @@ class ClusterMethodsTest {
     try (FakeCluster cluster = new FakeCluster()) {
       cluster.store().createUsers("a");
       ParleyClient client = cluster.parleyClient(1);
-      runUntil(
-          () -> {
-            cluster.store().post("a", "again");
-            return ask(client).getPostsPerSecond() > 0;
-          });
+      runUntil(() -> {
+        cluster.store().post("a", "again");
+        return ask(client).getPostsPerSecond() > 0;
+      });
       assertThat(events(ask(client))).isEmpty();
     }
   }

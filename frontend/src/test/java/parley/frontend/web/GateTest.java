@@ -664,10 +664,9 @@ class GateTest {
     long annsPost = populate(store);
     store.setCommunity(true, Joiners.APPROVED);
     Map<String, Boolean> expected = new TreeMap<>();
-    METHODS.forEach(
-        (first, names) ->
-            Stream.of(names.split("\\s"))
-                .forEach(name -> expected.put(name, caller.column >= first.column)));
+    METHODS.forEach((first, names) ->
+        Stream.of(names.split("\\s"))
+            .forEach(name -> expected.put(name, caller.column >= first.column)));
     String token = visitor(caller, annsPost).token();
     ParleyClient client =
         token.isEmpty() ? cluster.parleyClient(1) : cluster.parleyClient(1, "Bearer " + token);
@@ -782,11 +781,10 @@ class GateTest {
     assertThat(
             Stream.of(MessengerServerGrpc.getServiceDescriptor(), ParleyGrpc.getServiceDescriptor())
                 .flatMap(service -> service.getMethods().stream())
-                .filter(
-                    method ->
-                        !callEmpty(client, method)
-                            .toString()
-                            .matches("(?s).*PERMISSION_DENIED.* scope.*"))
+                .filter(method ->
+                    !callEmpty(client, method)
+                        .toString()
+                        .matches("(?s).*PERMISSION_DENIED.* scope.*"))
                 .map(method -> method.getBareMethodName()))
         .containsExactlyInAnyOrder(
             "CreateUser",

@@ -30,10 +30,9 @@ class LowPriorityExecutorTest {
 
   @Test
   void aFailedTaskDoesNotStopOtherStreams() {
-    streams.execute(
-        () -> {
-          throw new IllegalStateException("a bug");
-        });
+    streams.execute(() -> {
+      throw new IllegalStateException("a bug");
+    });
     streams.execute(() -> ran.add(1));
     channel.runPendingTasks();
 

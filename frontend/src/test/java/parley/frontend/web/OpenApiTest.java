@@ -56,18 +56,14 @@ class OpenApiTest {
     document
         .getAsJsonObject("paths")
         .asMap()
-        .forEach(
-            (path, methods) ->
-                methods
-                    .getAsJsonObject()
-                    .asMap()
-                    .forEach(
-                        (method, text) ->
-                            operations.add(
-                                new Operation(
-                                    method.toUpperCase(Locale.ROOT),
-                                    path,
-                                    text.getAsJsonObject()))));
+        .forEach((path, methods) ->
+            methods
+                .getAsJsonObject()
+                .asMap()
+                .forEach((method, text) ->
+                    operations.add(
+                        new Operation(
+                            method.toUpperCase(Locale.ROOT), path, text.getAsJsonObject()))));
   }
 
   private static String name(JsonObject parameter) {
@@ -99,11 +95,10 @@ class OpenApiTest {
   @Test
   void declaresTheHeaderForGroupsWhereItMatters() {
     assertThat(operations)
-        .filteredOn(
-            it ->
-                it.parameters("header").stream()
-                    .map(OpenApiTest::name)
-                    .anyMatch("parley-features"::equals))
+        .filteredOn(it ->
+            it.parameters("header").stream()
+                .map(OpenApiTest::name)
+                .anyMatch("parley-features"::equals))
         .map(Operation::id)
         .contains(
             "ListHomeTimeline",

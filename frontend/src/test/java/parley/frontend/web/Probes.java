@@ -114,17 +114,15 @@ record Probes(
                     "/accounts/1/statuses?", "/accounts/" + account + "/statuses?pinned=true&"),
                 address.replace("/v2/search?", "/v2/search?account_id=" + account + "&")),
             Stream.of(list, "group:" + account)
-                .map(
-                    id ->
-                        LIST_ID
-                            .matcher(address)
-                            .replaceAll(id)
-                            .replace("/list?", "/list?list=" + id + "&")))
-        .flatMap(
-            it ->
-                matches(it, "/api/v./(?!streaming).*\\?.*")
-                    ? Stream.of(it, it + "&limit=1")
-                    : Stream.of(it))
+                .map(id ->
+                    LIST_ID
+                        .matcher(address)
+                        .replaceAll(id)
+                        .replace("/list?", "/list?list=" + id + "&")))
+        .flatMap(it ->
+            matches(it, "/api/v./(?!streaming).*\\?.*")
+                ? Stream.of(it, it + "&limit=1")
+                : Stream.of(it))
         .map(it -> new Probe.Http(http.route(), it, http.json()));
   }
 
@@ -181,9 +179,8 @@ record Probes(
         .forEach(one -> choices.add(field -> field.equals(one) || isNeeded(field, one)));
     return choices.stream()
         .map(isSet -> messages(empty, name, isSet))
-        .map(
-            sent ->
-                method.equals(ParleyGrpc.getAddClipMethod()) ? List.of(sent.get(0), CLIP) : sent)
+        .map(sent ->
+            method.equals(ParleyGrpc.getAddClipMethod()) ? List.of(sent.get(0), CLIP) : sent)
         .map(sent -> new Probe.Call(method, sent, false));
   }
 
@@ -217,15 +214,12 @@ record Probes(
       return List.of(fill(empty.toBuilder(), name, isSet));
     }
     return empty.getDescriptorForType().getFields().stream()
-        .map(
-            one ->
-                fill(
-                    empty.toBuilder(),
-                    name,
-                    field ->
-                        field.getRealContainingOneof() == null
-                            ? isSet.test(field)
-                            : field.equals(one)))
+        .map(one ->
+            fill(
+                empty.toBuilder(),
+                name,
+                field ->
+                    field.getRealContainingOneof() == null ? isSet.test(field) : field.equals(one)))
         .toList();
   }
 

@@ -14,11 +14,10 @@ class ReconnectDelaysTest {
   void aCrowdIsSpreadEvenlyOverABoundedTime() {
     assertThat(open(250, new CompletableFuture<>())).containsOnly(0);
     assertThat(open(20_000, new CompletableFuture<>()).entrySet())
-        .allSatisfy(
-            step -> {
-              assertThat(step.getElement()).isBetween(2_000, 7_000);
-              assertThat(step.getCount()).isEqualTo(1_000);
-            });
+        .allSatisfy(step -> {
+          assertThat(step.getElement()).isBetween(2_000, 7_000);
+          assertThat(step.getCount()).isEqualTo(1_000);
+        });
   }
 
   @Test

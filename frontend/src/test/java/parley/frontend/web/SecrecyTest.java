@@ -643,10 +643,8 @@ class SecrecyTest {
         .of(routes).stream()
             // Mastodon's apps always ask for groups.
             .filter(probe -> who != Who.WITHOUT_HEADER || !probe.route().contains(" /api/"))
-            .filter(
-                probe ->
-                    who != Who.WITHOUT_HEADER
-                        || !routes(Rpc::alwaysSeesGroups).contains(probe.route()))
+            .filter(probe ->
+                who != Who.WITHOUT_HEADER || !routes(Rpc::alwaysSeesGroups).contains(probe.route()))
             .toList();
   }
 
@@ -712,34 +710,32 @@ class SecrecyTest {
                 Collectors.groupingBy(
                     request -> turn(request.getValue()), TreeMap::new, Collectors.toList()));
     List<Asked> all = new ArrayList<>();
-    turns.forEach(
-        (turn, requests) -> {
-          // Alice's requests delete her poll, and the operator's end Bob's follow.
-          if (turn == (secret == Secret.VOTERS ? DELETING : FIRST_OF_LAST)) {
-            if (secret == Secret.FOLLOWERS_POSTS) {
-              both(Side::readmitBob);
-            }
-            assertThat(doorsThatTellTheReader(secrets)).as("so far").contains(secret.doors.get(0));
-          }
-          List<Asked> asked = requests.stream().map(it -> ask(it.getKey(), it.getValue())).toList();
-          if (turn == 0) {
-            awaitEqual(asked.stream().filter(Asked::differs).toList());
-            assertThat(doorsThatTellTheReader(secrets)).containsAll(secret.doors);
-          } else {
-            assertThat(asked).filteredOn(Asked::differs).isEmpty();
-          }
-          all.addAll(asked);
-        });
+    turns.forEach((turn, requests) -> {
+      // Alice's requests delete her poll, and the operator's end Bob's follow.
+      if (turn == (secret == Secret.VOTERS ? DELETING : FIRST_OF_LAST)) {
+        if (secret == Secret.FOLLOWERS_POSTS) {
+          both(Side::readmitBob);
+        }
+        assertThat(doorsThatTellTheReader(secrets)).as("so far").contains(secret.doors.get(0));
+      }
+      List<Asked> asked = requests.stream().map(it -> ask(it.getKey(), it.getValue())).toList();
+      if (turn == 0) {
+        awaitEqual(asked.stream().filter(Asked::differs).toList());
+        assertThat(doorsThatTellTheReader(secrets)).containsAll(secret.doors);
+      } else {
+        assertThat(asked).filteredOn(Asked::differs).isEmpty();
+      }
+      all.addAll(asked);
+    });
     assertThatEachMethodWasUnderstood(all);
   }
 
   /** Reads again, because a frontend learns the numbers of users and posts a little later. */
   private void awaitEqual(List<Asked> reads) {
-    runUntilAsserted(
-        () ->
-            assertThat(reads.stream().map(it -> ask(it.who(), it.probe())))
-                .filteredOn(Asked::differs)
-                .isEmpty());
+    runUntilAsserted(() ->
+        assertThat(reads.stream().map(it -> ask(it.who(), it.probe())))
+            .filteredOn(Asked::differs)
+            .isEmpty());
   }
 
   /** Shows that the secrets are still there, and that the requests would find them. */
@@ -945,16 +941,15 @@ class SecrecyTest {
   @Tag("exhaustive")
   void noReadShowsOthersWhoseMessagesAMemberAccepts() {
     start(Secret.MESSAGES);
-    both(
-        side ->
-            side.commitSecret(
-                GroupRef.NONE,
-                Deed.NONE,
-                RecordKind.PREFERENCES.put(
-                    "alice",
-                    0,
-                    Preferences.newBuilder().setLimitNewTalks(true).build().toByteString(),
-                    Command.RecordWrite.NEW)));
+    both(side ->
+        side.commitSecret(
+            GroupRef.NONE,
+            Deed.NONE,
+            RecordKind.PREFERENCES.put(
+                "alice",
+                0,
+                Preferences.newBuilder().setLimitNewTalks(true).build().toByteString(),
+                Command.RecordWrite.NEW)));
     for (Who who : List.of(Who.NOBODY, Who.FOLLOWER, Who.ADMINISTRATOR)) {
       awaitEqual(differingReads(who, with.store.index()));
     }
@@ -1018,11 +1013,9 @@ class SecrecyTest {
     assertThat(
             Secret.VOTERS
                 .strangers()
-                .flatMap(
-                    who ->
-                        probes(who, vote, ".*(\\{index}|/(statuses|polls|notifications)/).*")
-                            .stream()
-                            .map(probe -> ask(who, probe))))
+                .flatMap(who ->
+                    probes(who, vote, ".*(\\{index}|/(statuses|polls|notifications)/).*").stream()
+                        .map(probe -> ask(who, probe))))
         .isNotEmpty()
         .filteredOn(Asked::differs)
         .isEmpty();
@@ -1169,11 +1162,10 @@ class SecrecyTest {
     awaitAll(streams, it -> !it.wantsInbox() || it.has("inbox"));
     // First counts are paced, and an inbox merges all changes in the second after a count.
     Simulation.advance(Duration.ofSeconds(2));
-    runUntilAsserted(
-        () -> {
-          both(side -> side.store.post("zed", EARLY + " #" + WORD));
-          assertThat(streams).filteredOn(it -> !it.has(bringsPosts(it) ? EARLY : "")).isEmpty();
-        });
+    runUntilAsserted(() -> {
+      both(side -> side.store.post("zed", EARLY + " #" + WORD));
+      assertThat(streams).filteredOn(it -> !it.has(bringsPosts(it) ? EARLY : "")).isEmpty();
+    });
   }
 
   private static void awaitAll(List<Asked> streams, Predicate<Asked> isThere) {

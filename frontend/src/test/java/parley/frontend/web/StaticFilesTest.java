@@ -33,12 +33,8 @@ class StaticFilesTest {
           all.filter(Files::isRegularFile).map(file -> PAGE.relativize(file).toString()).toList();
       assertThat(names)
           .anyMatch(name -> name.contains("/"))
-          .allMatch(
-              name ->
-                  files
-                      .find(name, request)
-                      .or(() -> files.find(folder + name, request))
-                      .isPresent());
+          .allMatch(name ->
+              files.find(name, request).or(() -> files.find(folder + name, request)).isPresent());
     }
   }
 }

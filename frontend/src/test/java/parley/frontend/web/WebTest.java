@@ -124,10 +124,9 @@ class WebTest {
   @ValueSource(strings = {"/livez", "/nothing", "/icon.svg"})
   void eachAnswerHasTheClustersTime(String path) throws Exception {
     cluster.store().setTime(784_111_777_000L);
-    runUntilAsserted(
-        () ->
-            assertThat(browser.get(path).headers().firstValue("date").orElse(""))
-                .startsWith("Sun, 06 Nov 1994 08:49:"));
+    runUntilAsserted(() ->
+        assertThat(browser.get(path).headers().firstValue("date").orElse(""))
+            .startsWith("Sun, 06 Nov 1994 08:49:"));
   }
 
   @Test

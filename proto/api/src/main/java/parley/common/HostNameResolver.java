@@ -75,11 +75,10 @@ public final class HostNameResolver extends NameResolver {
     isAsking = true;
     channel
         .getOffloadExecutor()
-        .execute(
-            () -> {
-              StatusOr<List<EquivalentAddressGroup>> answer = lookUp();
-              channel.getSynchronizationContext().execute(() -> tell(answer));
-            });
+        .execute(() -> {
+          StatusOr<List<EquivalentAddressGroup>> answer = lookUp();
+          channel.getSynchronizationContext().execute(() -> tell(answer));
+        });
   }
 
   private StatusOr<List<EquivalentAddressGroup>> lookUp() {

@@ -50,10 +50,9 @@ public final class InvitationCode {
     String decoded =
         ESCAPES
             .matcher(link.substring(0, Math.min(link.length(), SEARCHED_CHARS_MAX)))
-            .replaceAll(
-                escapes ->
-                    Matcher.quoteReplacement(
-                        URLDecoder.decode(escapes.group(), StandardCharsets.UTF_8)));
+            .replaceAll(escapes ->
+                Matcher.quoteReplacement(
+                    URLDecoder.decode(escapes.group(), StandardCharsets.UTF_8)));
     String folded = Normalizer.normalize(decoded, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
     Matcher code = CODE.matcher(INVISIBLE.matcher(folded).replaceAll(""));
     return code.find() ? Optional.of(code.group(1)) : Optional.empty();

@@ -55,13 +55,12 @@ class SecretsTest {
       return List.of();
     }
     return message.getFields().stream()
-        .flatMap(
-            field ->
-                switch (field.getJavaType()) {
-                  case MESSAGE -> suspects(field.getMessageType(), seen).stream();
-                  case STRING, BYTE_STRING -> Stream.of(field).filter(SecretsTest::isSuspect);
-                  default -> Stream.<FieldDescriptor>empty();
-                })
+        .flatMap(field ->
+            switch (field.getJavaType()) {
+              case MESSAGE -> suspects(field.getMessageType(), seen).stream();
+              case STRING, BYTE_STRING -> Stream.of(field).filter(SecretsTest::isSuspect);
+              default -> Stream.<FieldDescriptor>empty();
+            })
         .toList();
   }
 

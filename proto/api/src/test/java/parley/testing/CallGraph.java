@@ -141,13 +141,12 @@ final class CallGraph {
     return imported.computeIfAbsent(
         type,
         unused ->
-            ArchConfiguration.withThreadLocalScope(
-                configuration -> {
-                  configuration.setResolveMissingDependenciesFromClassPath(false);
-                  // importClass would search the whole class path for each class.
-                  URL file = type.getResource("/" + type.getName().replace('.', '/') + ".class");
-                  return new ClassFileImporter().importUrl(file).get(type);
-                }));
+            ArchConfiguration.withThreadLocalScope(configuration -> {
+              configuration.setResolveMissingDependenciesFromClassPath(false);
+              // importClass would search the whole class path for each class.
+              URL file = type.getResource("/" + type.getName().replace('.', '/') + ".class");
+              return new ClassFileImporter().importUrl(file).get(type);
+            }));
   }
 
   private static Stream<Method> methods(Class<?> type) {

@@ -105,12 +105,11 @@ public final class Determinism {
             .ifPresent(violation -> violations.add(name + ": " + violation));
       }
     }
-    allowed.forEach(
-        (name, reason) -> {
-          if (!usedExceptions.contains(name)) {
-            violations.add("%s: remove this unused exception (%s)".formatted(name, reason));
-          }
-        });
+    allowed.forEach((name, reason) -> {
+      if (!usedExceptions.contains(name)) {
+        violations.add("%s: remove this unused exception (%s)".formatted(name, reason));
+      }
+    });
     return List.copyOf(violations);
   }
 

@@ -28,12 +28,11 @@ class TurnSchedulerTest {
     Queue<CompletableFuture<Integer>> inputs = new ConcurrentLinkedQueue<>();
     AtomicInteger taken = new AtomicInteger();
     try (TurnScheduler turns =
-        new TurnScheduler(
-            () -> {
-              Optional.ofNullable(inputs.poll())
-                  .ifPresent(input -> input.complete(taken.incrementAndGet()));
-              return false;
-            })) {
+        new TurnScheduler(() -> {
+          Optional.ofNullable(inputs.poll())
+              .ifPresent(input -> input.complete(taken.incrementAndGet()));
+          return false;
+        })) {
       turns.start(thread);
       for (int i = 1; i <= 5_000; i++) {
         CompletableFuture<Integer> input = new CompletableFuture<>();

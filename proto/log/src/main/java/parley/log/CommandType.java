@@ -88,9 +88,8 @@ final class CommandType {
             .findFirst();
     limited =
         fields.values().stream()
-            .filter(
-                one ->
-                    one.maxLength() > 0 || one.maxCount() > 0 || one.holds() == Mark.Content.DIGEST)
+            .filter(one ->
+                one.maxLength() > 0 || one.maxCount() > 0 || one.holds() == Mark.Content.DIGEST)
             .toList();
     for (RecordComponent component : type.getRecordComponents()) {
       accessors.put(component.getName(), component.getAccessor());
@@ -152,11 +151,9 @@ final class CommandType {
     return Arrays.stream(accessors.get(name).getReturnType().getEnumConstants())
         .filter(it -> it.toString().equals(constant.getName()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new MalformedEntries(
-                    "no %s of %s has number %d"
-                        .formatted(name, commandCase, constant.getNumber())));
+        .orElseThrow(() ->
+            new MalformedEntries(
+                "no %s of %s has number %d".formatted(name, commandCase, constant.getNumber())));
   }
 
   private static void set(Message.Builder message, FieldDescriptor field, Object value) {
@@ -183,14 +180,13 @@ final class CommandType {
 
   List<String> users(Command command) {
     List<String> users = new ArrayList<>(2);
-    fields.forEach(
-        (name, marked) -> {
-          if (marked.holds() == Mark.Content.USER) {
-            Object value = get(command, name);
-            (value instanceof List<?> many ? many : List.of(value))
-                .forEach(user -> users.add((String) user));
-          }
-        });
+    fields.forEach((name, marked) -> {
+      if (marked.holds() == Mark.Content.USER) {
+        Object value = get(command, name);
+        (value instanceof List<?> many ? many : List.of(value))
+            .forEach(user -> users.add((String) user));
+      }
+    });
     return List.copyOf(users);
   }
 
@@ -199,11 +195,8 @@ final class CommandType {
   }
 
   Command withTime(Command command, long timeMs) {
-    return create(
-        name ->
-            fields.containsKey(name) && fields.get(name).isClusterTime()
-                ? timeMs
-                : get(command, name));
+    return create(name ->
+        fields.containsKey(name) && fields.get(name).isClusterTime() ? timeMs : get(command, name));
   }
 
   private Object get(Command command, String component) {

@@ -106,19 +106,16 @@ public record Poll(
    * Records a change under the present revision, in place of the last one of its kind and option.
    */
   public Poll recording(Sheet.Change change) {
-    return with(
-        it -> {
-          List<Sheet.Change> others =
-              it.getChangesList().stream()
-                  .filter(
-                      old ->
-                          old.getKind() != change.getKind()
-                              || old.getOption() != change.getOption())
-                  .toList();
-          return it.clearChanges()
-              .addAllChanges(others)
-              .addChanges(change.toBuilder().setRevision(it.getRevision()));
-        });
+    return with(it -> {
+      List<Sheet.Change> others =
+          it.getChangesList().stream()
+              .filter(
+                  old -> old.getKind() != change.getKind() || old.getOption() != change.getOption())
+              .toList();
+      return it.clearChanges()
+          .addAllChanges(others)
+          .addChanges(change.toBuilder().setRevision(it.getRevision()));
+    });
   }
 
   public boolean isCancelled() {

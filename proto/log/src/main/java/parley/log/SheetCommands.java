@@ -68,15 +68,14 @@ public interface SheetCommands {
     /** Returns the choices, once the answer has taken effect at this index. */
     public List<Claim> claimsAt(long ownIndex) {
       return IntStream.range(0, choices.size())
-          .mapToObj(
-              i ->
-                  tickets.isEmpty()
-                      ? new Claim(choices.get(i), 0, 0, false)
-                      : new Claim(
-                          choices.get(i),
-                          people.get(i),
-                          tickets.get(i) == 0 ? ownIndex * TICKETS_PER_INDEX + i : tickets.get(i),
-                          waited.get(i)))
+          .mapToObj(i ->
+              tickets.isEmpty()
+                  ? new Claim(choices.get(i), 0, 0, false)
+                  : new Claim(
+                      choices.get(i),
+                      people.get(i),
+                      tickets.get(i) == 0 ? ownIndex * TICKETS_PER_INDEX + i : tickets.get(i),
+                      waited.get(i)))
           .toList();
     }
   }

@@ -120,11 +120,8 @@ class LogSchemaTest {
         field ->
             (field.maxLength() > 0 || field.maxCount() > 0 || field.holds() == Mark.Content.DIGEST)
                 && COMMANDS.stream()
-                    .noneMatch(
-                        command ->
-                            command
-                                .getMessageType()
-                                .equals(field.descriptor().getContainingType())),
+                    .noneMatch(command ->
+                        command.getMessageType().equals(field.descriptor().getContainingType())),
         "limits apply only to a command's own fields; check these in EntryLimits");
   }
 

@@ -63,12 +63,11 @@ final class StartPhases {
     thread.scheduleWithFixedDelay(
         () ->
             maybeFinish(status.get())
-                .ifPresent(
-                    line -> {
-                      log.info(line);
-                      thread.shutdown();
-                      new Thread(deferred, "indexes").start();
-                    }),
+                .ifPresent(line -> {
+                  log.info(line);
+                  thread.shutdown();
+                  new Thread(deferred, "indexes").start();
+                }),
         0,
         LOOK_MS,
         TimeUnit.MILLISECONDS);

@@ -256,12 +256,11 @@ final class TimelineService {
         .register(new ServiceEntry(ProcessKind.TIMELINE_SERVICE, self, settings.timelinePort(), 0));
     zooKeeper.start();
     // Without messages from this host, and without its session, the others elect a primary at once.
-    process.beforeStop(
-        () -> {
-          loop.close();
-          files.beforeStop(loop::suspend);
-          zooKeeper.close();
-        });
+    process.beforeStop(() -> {
+      loop.close();
+      files.beforeStop(loop::suspend);
+      zooKeeper.close();
+    });
     HostLists others = new HostLists(rpcThreads, access);
     new HostListCheck(config, self, process.folder(), others, peerCheck::isUnknownTo)
         .start(loop::status, halt);
@@ -332,15 +331,14 @@ final class TimelineService {
     Predicate<InetAddress> admits = address -> hosts.admit(address, port);
     return process
         .credentials()
-        .map(
-            own ->
-                new Access(
-                    admits,
-                    own.forServer(),
-                    own.forChannels(),
-                    HostCertificate.name(),
-                    own::mismatch,
-                    own::unfinishedChange))
+        .map(own ->
+            new Access(
+                admits,
+                own.forServer(),
+                own.forChannels(),
+                HostCertificate.name(),
+                own::mismatch,
+                own::unfinishedChange))
         .orElseGet(() -> Access.byAddress(admits));
   }
 
@@ -391,11 +389,10 @@ final class TimelineService {
       StorageRepair repair, HostProcess process, StartPhases phases)
       throws StartFailure, IOException {
     try {
-      return repair.open(
-          phase -> {
-            phases.begin(phase);
-            process.loading(phase);
-          });
+      return repair.open(phase -> {
+        phases.begin(phase);
+        process.loading(phase);
+      });
     } catch (StorageFailure e) {
       log.debug("The data folder cannot be used", e);
       throw new StartFailure(StartFailure.FAILED, e.getMessage());

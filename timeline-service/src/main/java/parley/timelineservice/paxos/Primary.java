@@ -62,12 +62,11 @@ final class Primary implements Role {
     lastSlot = committedSlot;
     reproposedSlot = committedSlot;
     toldSlot = committedSlot;
-    incarnations.forEach(
-        (host, incarnation) -> {
-          Acknowledged entry = new Acknowledged(incarnation);
-          entry.tick = tick;
-          acknowledged.put(host, entry);
-        });
+    incarnations.forEach((host, incarnation) -> {
+      Acknowledged entry = new Acknowledged(incarnation);
+      entry.tick = tick;
+      acknowledged.put(host, entry);
+    });
   }
 
   @Override

@@ -94,12 +94,11 @@ final class PictureCopier {
             .lists(new TimelineReads.Lists(UPLOADS, lookedUpTo, appliedIndex, READ_AT_ONCE, true))
             .get(0);
     names(new TreeSet<>(uploads))
-        .forEach(
-            (upload, names) -> {
-              if (!names.stream().allMatch(store::has) && !failed.contains(upload)) {
-                missing.addLong(upload);
-              }
-            });
+        .forEach((upload, names) -> {
+          if (!names.stream().allMatch(store::has) && !failed.contains(upload)) {
+            missing.addLong(upload);
+          }
+        });
     boolean isLast = uploads.size() < READ_AT_ONCE;
     lookedUpTo = isLast ? appliedIndex : uploads.get(uploads.size() - 1);
     knownUpTo = Math.max(knownUpTo, lookedUpTo);

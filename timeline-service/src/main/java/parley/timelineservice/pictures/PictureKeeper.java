@@ -82,16 +82,15 @@ public final class PictureKeeper implements AutoCloseable {
 
   /** Deletes the files of pictures that the log no longer describes. Any thread may call this. */
   public void removed(Collection<String> names) {
-    thread.execute(
-        () -> {
-          try {
-            for (String name : names) {
-              store.delete(name);
-            }
-          } catch (IOException e) {
-            log.warn("Removed pictures are still on the disk; the next round deletes them", e);
-          }
-        });
+    thread.execute(() -> {
+      try {
+        for (String name : names) {
+          store.delete(name);
+        }
+      } catch (IOException e) {
+        log.warn("Removed pictures are still on the disk; the next round deletes them", e);
+      }
+    });
   }
 
   private void run() {

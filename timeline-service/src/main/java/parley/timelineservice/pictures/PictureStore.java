@@ -160,9 +160,8 @@ public final class PictureStore {
   public Optional<String> problem() {
     Optional<Path> unwritable =
         unwritable(folder.path())
-            .or(
-                () ->
-                    Optional.ofNullable(refusedFile).flatMap(file -> unwritable(file.getParent())));
+            .or(() ->
+                Optional.ofNullable(refusedFile).flatMap(file -> unwritable(file.getParent())));
     if (unwritable.isPresent()) {
       return Optional.of(
           "uploads fail, because %s is not a writable folder: check its owner, mode and disk"

@@ -346,12 +346,11 @@ final class PresenceTracker {
 
     List<OpenStream> silentSince(long sinceMs) {
       List<OpenStream> silent = new ArrayList<>();
-      asked.forEach(
-          (stream, askedMs) -> {
-            if (askedMs <= sinceMs) {
-              silent.add(stream);
-            }
-          });
+      asked.forEach((stream, askedMs) -> {
+        if (askedMs <= sinceMs) {
+          silent.add(stream);
+        }
+      });
       return silent;
     }
   }

@@ -95,10 +95,9 @@ final class GroupsQuery {
     return groups
         .findEver(name)
         .filter(group -> groups.isHidden(group.id()))
-        .filter(
-            group ->
-                visibility.groupsWithHidden(visibility.callerId()).stream()
-                    .anyMatch(own -> own.group().id() == group.id()))
+        .filter(group ->
+            visibility.groupsWithHidden(visibility.callerId()).stream()
+                .anyMatch(own -> own.group().id() == group.id()))
         .isPresent();
   }
 
@@ -106,13 +105,12 @@ final class GroupsQuery {
     Group.Builder reply = Group.newBuilder().setId(group.id()).setName(group.name());
     groups
         .findEvenHidden(group.id())
-        .ifPresent(
-            hidden ->
-                reply
-                    .setDeletionPending(true)
-                    .setSettingsIndex(hidden.settingsIndex())
-                    .setCreatedByAdministrator(
-                        visibility.administers() && hidden.origin().byAdministrator()));
+        .ifPresent(hidden ->
+            reply
+                .setDeletionPending(true)
+                .setSettingsIndex(hidden.settingsIndex())
+                .setCreatedByAdministrator(
+                    visibility.administers() && hidden.origin().byAdministrator()));
     return reply;
   }
 
@@ -135,9 +133,8 @@ final class GroupsQuery {
             : groups.ids().and(community.candidates(called)).from(request.getFrom());
     return ids.mapToObj(groups::find)
         .flatMap(Optional::stream)
-        .filter(
-            group ->
-                called.test(group.ref().name()) || called.test(group.settings().displayName()));
+        .filter(group ->
+            called.test(group.ref().name()) || called.test(group.settings().displayName()));
   }
 
   private Group.Builder describe(Groups.Group group, boolean withUnread) {
@@ -269,10 +266,9 @@ final class GroupsQuery {
     GroupRole lowest = manages ? GroupRole.REQUESTED : GroupRole.MEMBER;
     List<Integer> found =
         users
-            .filter(
-                user ->
-                    groups.withHidden(user, group).role().compareTo(lowest) >= 0
-                        && visibility.knows(user))
+            .filter(user ->
+                groups.withHidden(user, group).role().compareTo(lowest) >= 0
+                    && visibility.knows(user))
             .limit(limit + 1L)
             .boxed()
             .toList();

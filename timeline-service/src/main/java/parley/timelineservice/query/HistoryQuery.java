@@ -237,25 +237,22 @@ final class HistoryQuery {
   private Optional<Predicate<IndexedPost>> filter(Optional<Followees> authors) {
     List<Predicate<IndexedPost>> filters = new ArrayList<>();
     filters.add(visibility::mayRead);
-    search.ifPresent(
-        query ->
-            filters.add(
-                post -> query.matches(post.post()) && !query.excludes(post.post().author(), me())));
+    search.ifPresent(query ->
+        filters.add(
+            post -> query.matches(post.post()) && !query.excludes(post.post().author(), me())));
     if (search.isPresent() && authors.isPresent() && !request.getWithBoosts()) {
       // Groups and recent edits bring candidates of any author.
-      filters.add(
-          post ->
-              Arrays.stream(authors.get().ids())
-                  .anyMatch(id -> id == community.users().id(post.post().author())));
+      filters.add(post ->
+          Arrays.stream(authors.get().ids())
+              .anyMatch(id -> id == community.users().id(post.post().author())));
     }
     Predicate<IndexedPost> ifPublic = publicFilter(authors);
-    filters.add(
-        post -> {
-          if (post.group().isFollowers()) {
-            return (authors.isEmpty() || isByOneOf(authors.get(), post)) && ifPublic.test(post);
-          }
-          return post.group().isNone() ? ifPublic.test(post) : isWantedInGroup(post.post());
-        });
+    filters.add(post -> {
+      if (post.group().isFollowers()) {
+        return (authors.isEmpty() || isByOneOf(authors.get(), post)) && ifPublic.test(post);
+      }
+      return post.group().isNone() ? ifPublic.test(post) : isWantedInGroup(post.post());
+    });
     return filters.stream().reduce(Predicate::and);
   }
 

@@ -325,11 +325,10 @@ final class LookupQuery {
       return Collections.nCopies(request.getKeysCount(), List.of());
     }
     return request.getKeysList().stream()
-        .map(
-            key ->
-                PostingKind.REPLIES.has(key) && visible.mayRead(key)
-                    ? threads.below(PostingKind.behind(key))
-                    : visible.lists(List.of(key)).get(0))
+        .map(key ->
+            PostingKind.REPLIES.has(key) && visible.mayRead(key)
+                ? threads.below(PostingKind.behind(key))
+                : visible.lists(List.of(key)).get(0))
         .toList();
   }
 
@@ -339,17 +338,13 @@ final class LookupQuery {
     List<Long> posts = new ArrayList<>();
     request
         .getPostAlertsMap()
-        .forEach(
-            (author, since) -> {
-              long followed = followsSince(viewer, author);
-              IndexRange range = IndexRange.of(request).within(since, Long.MAX_VALUE);
-              if (followed > 0
-                  && followed < since
-                  && !range.isEmpty()
-                  && visibility.shows(author)) {
-                range.lists(reads, alertKeys(author), request.getLimit()).forEach(posts::addAll);
-              }
-            });
+        .forEach((author, since) -> {
+          long followed = followsSince(viewer, author);
+          IndexRange range = IndexRange.of(request).within(since, Long.MAX_VALUE);
+          if (followed > 0 && followed < since && !range.isEmpty() && visibility.shows(author)) {
+            range.lists(reads, alertKeys(author), request.getLimit()).forEach(posts::addAll);
+          }
+        });
     posts.sort(IndexRange.of(request).order());
     return posts.subList(0, Math.min(posts.size(), request.getLimit()));
   }

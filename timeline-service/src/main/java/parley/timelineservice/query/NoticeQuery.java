@@ -171,11 +171,10 @@ final class NoticeQuery {
     boolean isWhole = newest.size() < CHECKED_MAX;
     List<IndexedEntry> onPage = shown.stream().filter(one -> page.contains(one.index())).toList();
     (isWhole ? onPage.stream().findFirst() : firstShown(page.list(reads, key, CHECKED_MAX)))
-        .ifPresent(
-            member ->
-                summary
-                    .setPageNewestIndex(member.index())
-                    .setPageNewestTimeMs(member.entry().command().timeMs()));
+        .ifPresent(member ->
+            summary
+                .setPageNewestIndex(member.index())
+                .setPageNewestTimeMs(member.entry().command().timeMs()));
     (isWhole
             ? Streams.findLast(onPage.stream())
             : firstShown(page.reversed().list(reads, key, CHECKED_MAX)))
@@ -243,9 +242,8 @@ final class NoticeQuery {
 
   private static NoticeGroup parse(String key) {
     return NoticeGroup.parse(key)
-        .orElseThrow(
-            () ->
-                QueryException.invalid(
-                    "the group key is %s; use one such as favourite-4700".formatted(key)));
+        .orElseThrow(() ->
+            QueryException.invalid(
+                "the group key is %s; use one such as favourite-4700".formatted(key)));
   }
 }

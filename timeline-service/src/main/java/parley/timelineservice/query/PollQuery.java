@@ -43,13 +43,10 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
             && visibility.mayRead(found.index(), found.entry())) {
           More.decode(post.more())
               .poll()
-              .ifPresent(
-                  poll ->
-                      results.put(
-                          found.index(),
-                          poll.sheet().isPresent()
-                              ? countAnswers(found, poll)
-                              : count(found, poll)));
+              .ifPresent(poll ->
+                  results.put(
+                      found.index(),
+                      poll.sheet().isPresent() ? countAnswers(found, poll) : count(found, poll)));
         }
       }
     }
@@ -106,12 +103,11 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     }
     if (closing.isPresent()) {
       findOwn(post)
-          .ifPresent(
-              it ->
-                  addOwn(
-                      new Sheets.Held(it.index(), (Command.Answer) it.entry().command()),
-                      claims,
-                      results));
+          .ifPresent(it ->
+              addOwn(
+                  new Sheets.Held(it.index(), (Command.Answer) it.entry().command()),
+                  claims,
+                  results));
     } else {
       sheet.own().ifPresent(held -> addOwn(held, claims, results));
     }
@@ -198,11 +194,10 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     long key = PostingKind.MY_VOTES.mine(visibility.callerId(), post);
     List<Long> candidates = new IndexRange(post, upToIndex, false).list(reads, key, CANDIDATES_MAX);
     return reads.commands(new TreeSet<>(candidates)).stream()
-        .filter(
-            found ->
-                found.entry().command() instanceof Command.OfPost vote
-                    && vote.index() == post
-                    && reads.community().users().id(vote.user()) == visibility.callerId())
+        .filter(found ->
+            found.entry().command() instanceof Command.OfPost vote
+                && vote.index() == post
+                && reads.community().users().id(vote.user()) == visibility.callerId())
         .findFirst();
   }
 }

@@ -71,10 +71,8 @@ record RecordsQuery(RecordsRequest request, Records records, Visibility visibili
   /** Refuses an unknown kind, because an empty answer would look as if the records were lost. */
   private static RecordKind known(int kind) {
     return RecordKind.of(kind)
-        .orElseThrow(
-            () ->
-                QueryException.invalid(
-                    "record kind %d is unknown; upgrade this host".formatted(kind)));
+        .orElseThrow(() ->
+            QueryException.invalid("record kind %d is unknown; upgrade this host".formatted(kind)));
   }
 
   private RecordsReply page(RecordKind kind, long key) {

@@ -31,19 +31,18 @@ final class ReplyCodec {
       Map<Integer, Settings.StoredAsset> assets,
       List<Integer> kinds,
       CommunityReply.Builder reply) {
-    assets.forEach(
-        (kind, asset) -> {
-          ByteString content = asset.command().content();
-          if (!content.isEmpty() && content.byteAt(0) != 0) {
-            reply.putAssets(
-                kind,
-                CommunityReply.Asset.newBuilder()
-                    .setIndex(asset.index())
-                    .setTimeMs(asset.timeMs())
-                    .setContent(kinds.contains(kind) ? content : ByteString.EMPTY)
-                    .build());
-          }
-        });
+    assets.forEach((kind, asset) -> {
+      ByteString content = asset.command().content();
+      if (!content.isEmpty() && content.byteAt(0) != 0) {
+        reply.putAssets(
+            kind,
+            CommunityReply.Asset.newBuilder()
+                .setIndex(asset.index())
+                .setTimeMs(asset.timeMs())
+                .setContent(kinds.contains(kind) ? content : ByteString.EMPTY)
+                .build());
+      }
+    });
   }
 
   /**

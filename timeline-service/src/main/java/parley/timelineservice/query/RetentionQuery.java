@@ -91,11 +91,8 @@ public final class RetentionQuery {
     if (request.hasDeletions()) {
       RetentionRequest.Deletions which = request.getDeletions();
       deletionsFor(which.getCaller(), which.getScoped(), which.getAfterIndex())
-          .filter(
-              one ->
-                  !which.getOnlyDue()
-                      || one.isDue(policy.clock())
-                      || retention.isErasing(one.name()))
+          .filter(one ->
+              !which.getOnlyDue() || one.isDue(policy.clock()) || retention.isErasing(one.name()))
           .limit(which.getLimit())
           .forEach(one -> reply.addDeletions(describe(one)));
     }
@@ -128,13 +125,12 @@ public final class RetentionQuery {
             .groups()
             .findEvenHidden(deletion.entry().group().id())
             .map(group -> group.settings().displayName())
-            .orElseGet(
-                () ->
-                    community
-                        .accounts()
-                        .packed(community.users().id(deletion.name()))
-                        .profile()
-                        .displayName());
+            .orElseGet(() ->
+                community
+                    .accounts()
+                    .packed(community.users().id(deletion.name()))
+                    .profile()
+                    .displayName());
     return RetentionReply.Deletion.newBuilder()
         .setIndex(deletion.index())
         .setEntry(EntryCodec.message(deletion.entry()))
@@ -321,9 +317,8 @@ public final class RetentionQuery {
     // A sheet from before a rule must not outlast it by a year.
     boolean isYoung = nowMs < post.timeMs() + Poll.DURATION_MAX.toMillis();
     return Poll.in(post)
-        .filter(
-            poll ->
-                poll.sheet().isEmpty() ? !poll.hasEnded(nowMs) : isYoung && nowMs < poll.closesMs())
+        .filter(poll ->
+            poll.sheet().isEmpty() ? !poll.hasEnded(nowMs) : isYoung && nowMs < poll.closesMs())
         .isPresent();
   }
 

@@ -92,13 +92,12 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
     Community community = reads.community();
     Optional<SheetReply.Row.Builder> row =
         row(group, user)
-            .filter(
-                any ->
-                    community.groups().of(community.users().id(user), group.id()).role().isMember()
-                        && community.standings().of(user).isMember()
-                        && community.accounts().isProtected(user)
-                        && !community.blocks().separate(user, author)
-                        && !community.blocks().separate(user, name(visibility.callerId())));
+            .filter(any ->
+                community.groups().of(community.users().id(user), group.id()).role().isMember()
+                    && community.standings().of(user).isMember()
+                    && community.accounts().isProtected(user)
+                    && !community.blocks().separate(user, author)
+                    && !community.blocks().separate(user, name(visibility.callerId())));
     var claims = new SheetClaims(community, request.getIndex(), sheet, Optional.empty());
     Optional<Sheets.Held> held = sheets().answerOf(user, request.getIndex());
     SheetReply.Builder page = SheetReply.newBuilder();
@@ -119,10 +118,8 @@ record SheetNamesQuery(SheetRequest request, TimelineReads reads, Visibility vis
     long post = request.getIndex();
     List<Long> silent =
         members.stream()
-            .filter(
-                member ->
-                    member != visibility.callerId()
-                        && sheets().answerOf(name(member), post).isEmpty())
+            .filter(member ->
+                member != visibility.callerId() && sheets().answerOf(name(member), post).isEmpty())
             .toList();
     SheetReply.Builder page = pageOver(members);
     for (long member : closing().isPresent() ? withoutStoredAnswer(silent) : silent) {

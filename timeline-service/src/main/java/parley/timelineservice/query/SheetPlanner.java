@@ -286,10 +286,9 @@ record SheetPlanner(long post, Sheets.Snapshot sheet, Roster roster, Time time, 
     // An early end has no revision of its own.
     String organizer =
         present.getChangesList().stream()
-            .filter(
-                it ->
-                    it.getRevision() == revision
-                        && !(present.getEndedEarly() && it.getKind() == Sheet.Change.Kind.END))
+            .filter(it ->
+                it.getRevision() == revision
+                    && !(present.getEndedEarly() && it.getKind() == Sheet.Change.Kind.END))
             .map(Sheet.Change::getBy)
             .findFirst()
             .orElse(sheet.author());
@@ -300,16 +299,11 @@ record SheetPlanner(long post, Sheets.Snapshot sheet, Roster roster, Time time, 
   private Optional<SheetWork> tellMove(Sheet present) {
     long lastRevision = sheet.action(KindCase.CHANGED).getChanged().getRevision();
     return present.getChangesList().stream()
-        .filter(
-            it ->
-                it.getKind() == Sheet.Change.Kind.TIME
-                    || it.getKind() == Sheet.Change.Kind.LOCATION)
+        .filter(it ->
+            it.getKind() == Sheet.Change.Kind.TIME || it.getKind() == Sheet.Change.Kind.LOCATION)
         .max(Comparator.comparingInt(Sheet.Change::getRevision))
-        .filter(
-            move ->
-                !present.getCancelled()
-                    && move.getRevision() >= lastRevision
-                    && followsReminder(move))
+        .filter(move ->
+            !present.getCancelled() && move.getRevision() >= lastRevision && followsReminder(move))
         .flatMap(move -> tellAll(KindCase.CHANGED, move));
   }
 
@@ -317,17 +311,16 @@ record SheetPlanner(long post, Sheets.Snapshot sheet, Roster roster, Time time, 
   private Optional<SheetWork> tellAll(KindCase kind, Sheet.Change change) {
     long fromUser = progress(kind, change.getRevision()).map(Notice::getNextUser).orElse(0L);
     return tellChange(kind, change.getRevision(), change.getBy())
-        .or(
-            () -> {
-              if (!followsReminder(change) || fromUser >= IdSet.END) {
-                return Optional.empty();
-              }
-              List<Member> batch = roster.unanswered(fromUser).limit(limit).toList();
-              var notice =
-                  Notice.newBuilder().setRevision(change.getRevision()).setNextUser(after(batch));
-              return Optional.of(
-                  telling(action(kind, notice), change.getBy(), batch.stream().map(Member::name)));
-            });
+        .or(() -> {
+          if (!followsReminder(change) || fromUser >= IdSet.END) {
+            return Optional.empty();
+          }
+          List<Member> batch = roster.unanswered(fromUser).limit(limit).toList();
+          var notice =
+              Notice.newBuilder().setRevision(change.getRevision()).setNextUser(after(batch));
+          return Optional.of(
+              telling(action(kind, notice), change.getBy(), batch.stream().map(Member::name)));
+        });
   }
 
   private boolean followsReminder(Sheet.Change change) {

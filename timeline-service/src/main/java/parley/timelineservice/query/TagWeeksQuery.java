@@ -41,11 +41,10 @@ record TagWeeksQuery(LookupRequest request, TimelineReads reads, Visibility visi
     Community community = reads.community();
     Stream<Integer> blocks =
         Stream.of(request.getCaller(), request.getViewer())
-            .flatMap(
-                user ->
-                    Stream.concat(
-                        community.blocks().blockedBy(user).stream(),
-                        community.blocks().blockersOf(user).stream()))
+            .flatMap(user ->
+                Stream.concat(
+                    community.blocks().blockedBy(user).stream(),
+                    community.blocks().blockersOf(user).stream()))
             .map(community.users()::idEver);
     Stream<Integer> mutes =
         Arrays.stream(community.mutes().of(community.users().id(request.getViewer())).ids())

@@ -264,11 +264,10 @@ final class ThreadQuery {
     parents.forEach((post, parent) -> roots.put(post, parent == 0 ? post : roots.get(parent)));
     roots
         .entrySet()
-        .removeIf(
-            root ->
-                root.getValue() == null
-                    || root.getValue().equals(root.getKey())
-                    || !indexes.contains(root.getKey()));
+        .removeIf(root ->
+            root.getValue() == null
+                || root.getValue().equals(root.getKey())
+                || !indexes.contains(root.getKey()));
     return roots;
   }
 

@@ -178,10 +178,9 @@ public final class TimelineQueries {
     Visibility visibility =
         admit(request.getCaller(), request.getScoped(), request.getViewer(), request.getNowMs());
     return new UsersQuery(request, reads, visibility)
-        .answer(
-            ids ->
-                new ProfilesQuery(reads, visibility, request.getViewer())
-                    .profiles(ids, request.getWithLastPosts()));
+        .answer(ids ->
+            new ProfilesQuery(reads, visibility, request.getViewer())
+                .profiles(ids, request.getWithLastPosts()));
   }
 
   public ProfilesReply profiles(ProfilesRequest request) {
@@ -235,19 +234,17 @@ public final class TimelineQueries {
       for (AccountReply.Token.Builder token : reply.getTokensBuilderList()) {
         phones
             .reachable(name, new TokenDigest(token.getDigest()))
-            .ifPresent(
-                push ->
-                    token.setPush(EntryCodec.message(push.command())).setPushIndex(push.index()));
+            .ifPresent(push ->
+                token.setPush(EntryCodec.message(push.command())).setPushIndex(push.index()));
       }
     }
     community
         .secondFactors()
         .of(name)
-        .ifPresent(
-            factors ->
-                reply
-                    .setSecondFactors(ReplyCodec.toProto(factors))
-                    .setSecondFactorsIndex(factors.index()));
+        .ifPresent(factors ->
+            reply
+                .setSecondFactors(ReplyCodec.toProto(factors))
+                .setSecondFactorsIndex(factors.index()));
     Retention retention = community.retention();
     retention
         .deletionOf(name)
@@ -390,10 +387,8 @@ public final class TimelineQueries {
     if (visibility.administers() || !managed.isEmpty()) {
       selected(invitations, request).stream()
           .filter(one -> request.getWithFinished() || one.works(nowMs))
-          .filter(
-              one ->
-                  visibility.administers()
-                      || !Collections.disjoint(managed, one.command().groups()))
+          .filter(one ->
+              visibility.administers() || !Collections.disjoint(managed, one.command().groups()))
           .forEach(one -> reply.addInvitations(describe(one, request, visibility)));
     }
     if (visibility.administers()) {

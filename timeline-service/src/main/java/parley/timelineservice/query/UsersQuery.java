@@ -197,10 +197,9 @@ final class UsersQuery {
     if (!request.getContaining().isBlank()) {
       NameQuery query = SearchQuery.forNames(request.getContaining());
       within(community.candidates(query));
-      require(
-          id ->
-              query.test(community.users().name(id))
-                  || query.test(community.accounts().packed(id).profile().displayName()));
+      require(id ->
+          query.test(community.users().name(id))
+              || query.test(community.accounts().packed(id).profile().displayName()));
     }
   }
 

@@ -95,16 +95,12 @@ public final class FormatAgreement {
   public List<String> delays(int logFormat, boolean isPrimary) {
     Optional<String> absent =
         Optional.of(absentHosts())
-            .filter(
-                hosts ->
-                    isPrimary
-                        && !hosts.isEmpty()
-                        && lowestOffer() > Math.max(logFormat, FLOOR_FORMAT))
-            .map(
-                hosts ->
-                    ("the features of log format %d wait for %s: start every host with this"
-                            + " release, or remove an unused observer from zoo.cfg")
-                        .formatted(lowestOffer(), hosts));
+            .filter(hosts ->
+                isPrimary && !hosts.isEmpty() && lowestOffer() > Math.max(logFormat, FLOOR_FORMAT))
+            .map(hosts ->
+                ("the features of log format %d wait for %s: start every host with this"
+                        + " release, or remove an unused observer from zoo.cfg")
+                    .formatted(lowestOffer(), hosts));
     return Stream.concat(absent.stream(), owedBackup(logFormat).stream()).toList();
   }
 

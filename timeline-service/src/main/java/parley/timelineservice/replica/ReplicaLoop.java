@@ -374,26 +374,24 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
 
   @Override
   public CompletableFuture<Void> onPeerMessage(Envelope envelope) {
-    return handIn(
-        () -> {
-          driver.receive(envelope);
-          if (envelope.message() instanceof Message.Heartbeat heartbeat) {
-            metrics.heardOfCommitted(heartbeat.committedSlot(), System.nanoTime());
-          } else if (envelope.message() instanceof Message.Chunk chunk) {
-            metrics.copiedFrom(chunk.committedSlot());
-          }
-        });
+    return handIn(() -> {
+      driver.receive(envelope);
+      if (envelope.message() instanceof Message.Heartbeat heartbeat) {
+        metrics.heardOfCommitted(heartbeat.committedSlot(), System.nanoTime());
+      } else if (envelope.message() instanceof Message.Chunk chunk) {
+        metrics.copiedFrom(chunk.committedSlot());
+      }
+    });
   }
 
   @Override
   public void onPeerLost(int host) {
-    add(
-        () -> {
-          if (host == lastPrimary) {
-            lostPrimary = host;
-          }
-          core.onLinkDown(host);
-        });
+    add(() -> {
+      if (host == lastPrimary) {
+        lostPrimary = host;
+      }
+      core.onLinkDown(host);
+    });
   }
 
   @Override
@@ -430,11 +428,10 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
   /** Returns a future that completes when the loop has run the task. */
   private CompletableFuture<Void> handIn(Runnable task) {
     CompletableFuture<Void> taken = new CompletableFuture<>();
-    add(
-        () -> {
-          task.run();
-          taken.complete(null);
-        });
+    add(() -> {
+      task.run();
+      taken.complete(null);
+    });
     return taken;
   }
 

@@ -57,14 +57,13 @@ public final class ClusterClock {
 
   /** Notes what another host has told of the clocks. It knows its own clock best. */
   synchronized void heard(int from, Map<Integer, Long> clocks) {
-    clocks.forEach(
-        (other, ms) -> {
-          if (other != host
-              && hosts.contains(other)
-              && (other == from || !aheadMs.containsKey(other))) {
-            aheadMs.put(other, ms - sinceStartMs());
-          }
-        });
+    clocks.forEach((other, ms) -> {
+      if (other != host
+          && hosts.contains(other)
+          && (other == from || !aheadMs.containsKey(other))) {
+        aheadMs.put(other, ms - sinceStartMs());
+      }
+    });
   }
 
   private long sinceStartMs() {

@@ -53,13 +53,12 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
   /** Closes the connections of machines that are no longer hosts. Any thread may call it. */
   void dismissFormerHosts() {
     callers.keySet().removeIf(caller -> !caller.isOpen());
-    callers.forEach(
-        (caller, address) -> {
-          if (caller.isRegistered() && !access.admits().test(address)) {
-            // An ordinary close would let gRPC wait for the end of its streams.
-            caller.eventLoop().execute(() -> caller.unsafe().close(caller.voidPromise()));
-          }
-        });
+    callers.forEach((caller, address) -> {
+      if (caller.isRegistered() && !access.admits().test(address)) {
+        // An ordinary close would let gRPC wait for the end of its streams.
+        caller.eventLoop().execute(() -> caller.unsafe().close(caller.voidPromise()));
+      }
+    });
   }
 
   private void tellOfKey(InetSocketAddress other) {

@@ -80,14 +80,13 @@ final class LargeMessageCheck implements AutoCloseable {
   /** Sends each host a large message. */
   void look() {
     lost.keySet().retainAll(others.keySet());
-    others.forEach(
-        (host, address) -> {
-          if (losesLarge.test(address)) {
-            lost.merge(host, 1, Integer::sum);
-          } else {
-            lost.remove(host);
-          }
-        });
+    others.forEach((host, address) -> {
+      if (losesLarge.test(address)) {
+        lost.merge(host, 1, Integer::sum);
+      } else {
+        lost.remove(host);
+      }
+    });
   }
 
   /**

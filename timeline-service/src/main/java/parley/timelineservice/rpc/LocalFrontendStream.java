@@ -90,24 +90,22 @@ final class LocalFrontendStream implements FrontendStream, StreamObserver<Fronte
   @Override
   public void send(ToFrontend message) {
     PrimaryMessage proto = StoreCodec.toProto(message);
-    serial.execute(
-        () -> {
-          if (!gone.get() && !sendBuffer.offer(proto)) {
-            end(RpcErrors.unavailable("The stream was closed: its frontend leaves answers unread"));
-          }
-        });
+    serial.execute(() -> {
+      if (!gone.get() && !sendBuffer.offer(proto)) {
+        end(RpcErrors.unavailable("The stream was closed: its frontend leaves answers unread"));
+      }
+    });
   }
 
   /**
    * Sends a status update. Leaves it out while the frontend does not read, since newer ones follow.
    */
   private void send(StatusUpdate statusUpdate) {
-    serial.execute(
-        () -> {
-          if (!gone.get() && sendBuffer.isEmpty() && frontend.isReady()) {
-            sendBuffer.offer(PrimaryMessage.newBuilder().setStatus(statusUpdate).build());
-          }
-        });
+    serial.execute(() -> {
+      if (!gone.get() && sendBuffer.isEmpty() && frontend.isReady()) {
+        sendBuffer.offer(PrimaryMessage.newBuilder().setStatus(statusUpdate).build());
+      }
+    });
   }
 
   @Override
@@ -186,11 +184,10 @@ final class LocalFrontendStream implements FrontendStream, StreamObserver<Fronte
 
   @Override
   public void onCompleted() {
-    serial.execute(
-        () -> {
-          if (leave()) {
-            frontend.onCompleted();
-          }
-        });
+    serial.execute(() -> {
+      if (leave()) {
+        frontend.onCompleted();
+      }
+    });
   }
 }

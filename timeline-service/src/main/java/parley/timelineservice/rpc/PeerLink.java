@@ -85,25 +85,23 @@ final class PeerLink implements AutoCloseable {
   }
 
   void send(Envelope envelope) {
-    serial.execute(
-        () -> {
-          if (stream != null) {
-            stream.send(envelope);
-          }
-        });
+    serial.execute(() -> {
+      if (stream != null) {
+        stream.send(envelope);
+      }
+    });
   }
 
   /** Starts over after an error of this program, since otherwise nothing would open the link. */
   private void onBroken(Thread thread, Throwable failure) {
     log.error("The link to host {} failed; opening it again", host, failure);
-    serial.execute(
-        () -> {
-          introducing = false;
-          introduceLater();
-          if (stream != null) {
-            stream.call.cancel("an error of this replica", failure);
-          }
-        });
+    serial.execute(() -> {
+      introducing = false;
+      introduceLater();
+      if (stream != null) {
+        stream.call.cancel("an error of this replica", failure);
+      }
+    });
   }
 
   private void introduce() {
@@ -192,11 +190,10 @@ final class PeerLink implements AutoCloseable {
 
   @Override
   public void close() {
-    serial.execute(
-        () -> {
-          closed = true;
-          stream = null;
-        });
+    serial.execute(() -> {
+      closed = true;
+      stream = null;
+    });
     channel.close();
   }
 
@@ -227,11 +224,10 @@ final class PeerLink implements AutoCloseable {
     }
 
     private void end(Runnable then) {
-      serial.execute(
-          () -> {
-            introducing = false;
-            then.run();
-          });
+      serial.execute(() -> {
+        introducing = false;
+        then.run();
+      });
     }
 
     @Override

@@ -187,18 +187,17 @@ class QueryService implements StoreGrpc.AsyncService, BindableService {
 
   private <A> void start(ServerCallStreamObserver<A> receiver, Supplier<A> answer, Runnable onEnd) {
     try {
-      readers.execute(
-          () -> {
-            try {
-              receiver.onNext(Cancellation.run(receiver::isCancelled, answer));
-            } catch (RuntimeException e) {
-              receiver.onError(RpcErrors.of(e));
-              return;
-            } finally {
-              onEnd.run();
-            }
-            receiver.onCompleted();
-          });
+      readers.execute(() -> {
+        try {
+          receiver.onNext(Cancellation.run(receiver::isCancelled, answer));
+        } catch (RuntimeException e) {
+          receiver.onError(RpcErrors.of(e));
+          return;
+        } finally {
+          onEnd.run();
+        }
+        receiver.onCompleted();
+      });
     } catch (RejectedExecutionException e) {
       onEnd.run();
       receiver.onError(RpcErrors.of(e));

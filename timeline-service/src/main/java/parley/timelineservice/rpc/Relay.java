@@ -56,13 +56,12 @@ final class Relay {
     frontend.disableAutoRequest();
     frontend.setOnReadyHandler(() -> serial.execute(() -> toFrontend.askIfWaiting()));
     frontend.setOnCancelHandler(() -> serial.execute(this::onFrontendGone));
-    serial.execute(
-        () -> {
-          publisher.addStatusListener(onStatus);
-          behind.connect(new FromPrimary());
-          toPrimary.ask();
-          toFrontend.ask();
-        });
+    serial.execute(() -> {
+      publisher.addStatusListener(onStatus);
+      behind.connect(new FromPrimary());
+      toPrimary.ask();
+      toFrontend.ask();
+    });
     return new FromFrontend();
   }
 
@@ -88,13 +87,12 @@ final class Relay {
   }
 
   private void end(StatusRuntimeException status) {
-    serial.execute(
-        () -> {
-          if (leave()) {
-            primary.cancel("The stream was ended here", null);
-            frontend.onError(status);
-          }
-        });
+    serial.execute(() -> {
+      if (leave()) {
+        primary.cancel("The stream was ended here", null);
+        frontend.onError(status);
+      }
+    });
   }
 
   private boolean leave() {
@@ -139,12 +137,11 @@ final class Relay {
 
     @Override
     public void onNext(FrontendMessage message) {
-      serial.execute(
-          () -> {
-            if (!ended) {
-              toPrimary.pass(message);
-            }
-          });
+      serial.execute(() -> {
+        if (!ended) {
+          toPrimary.pass(message);
+        }
+      });
     }
 
     @Override
@@ -154,12 +151,11 @@ final class Relay {
 
     @Override
     public void onCompleted() {
-      serial.execute(
-          () -> {
-            if (!ended) {
-              primary.onCompleted();
-            }
-          });
+      serial.execute(() -> {
+        if (!ended) {
+          primary.onCompleted();
+        }
+      });
     }
   }
 
@@ -177,12 +173,11 @@ final class Relay {
 
     @Override
     public void onNext(PrimaryMessage message) {
-      serial.execute(
-          () -> {
-            if (!ended) {
-              toFrontend.pass(message);
-            }
-          });
+      serial.execute(() -> {
+        if (!ended) {
+          toFrontend.pass(message);
+        }
+      });
     }
 
     @Override
@@ -192,12 +187,11 @@ final class Relay {
 
     @Override
     public void onCompleted() {
-      serial.execute(
-          () -> {
-            if (leave()) {
-              frontend.onCompleted();
-            }
-          });
+      serial.execute(() -> {
+        if (leave()) {
+          frontend.onCompleted();
+        }
+      });
     }
   }
 }

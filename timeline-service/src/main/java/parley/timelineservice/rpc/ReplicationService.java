@@ -60,15 +60,14 @@ final class ReplicationService extends ReplicationGrpc.ReplicationImplBase {
     ServerCallStreamObserver<Introduced> call = (ServerCallStreamObserver<Introduced>) responses;
     call.setOnCancelHandler(() -> {});
     try {
-      readers.execute(
-          () -> {
-            try {
-              call.onNext(meet(MessageCodec.fromProto(request)));
-              call.onCompleted();
-            } catch (RuntimeException e) {
-              call.onError(RpcErrors.of(e));
-            }
-          });
+      readers.execute(() -> {
+        try {
+          call.onNext(meet(MessageCodec.fromProto(request)));
+          call.onCompleted();
+        } catch (RuntimeException e) {
+          call.onError(RpcErrors.of(e));
+        }
+      });
     } catch (RejectedExecutionException e) {
       call.onError(RpcErrors.of(e));
     }

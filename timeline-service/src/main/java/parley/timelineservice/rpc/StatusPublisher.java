@@ -80,12 +80,11 @@ final class StatusPublisher implements AutoCloseable {
   /** Adds a listener. It soon gets the present status. */
   void addStatusListener(Consumer<parley.proto.store.StatusUpdate> listener) {
     statusListeners.add(listener);
-    timer.execute(
-        () -> {
-          if (replica.peerCheck().agreed()) {
-            tell(() -> listener.accept(present()));
-          }
-        });
+    timer.execute(() -> {
+      if (replica.peerCheck().agreed()) {
+        tell(() -> listener.accept(present()));
+      }
+    });
   }
 
   void removeStatusListener(Consumer<parley.proto.store.StatusUpdate> listener) {

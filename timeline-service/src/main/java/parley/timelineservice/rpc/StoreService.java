@@ -309,17 +309,16 @@ final class StoreService extends QueryService implements AutoCloseable {
     long nowMs = publisher.localMs();
     try {
       BackupState.read(settings.data())
-          .ifPresent(
-              state -> {
-                state.problem(nowMs).ifPresent(status::addWarnings);
-                status
-                    .getBackupsBuilder()
-                    .setDays(state.days())
-                    .setExists(state.completeMs() != 0)
-                    .setAgeSeconds(state.age(nowMs).toSeconds())
-                    .setOverdue(state.isOverdue(nowMs))
-                    .setHasCommand(state.hasCommand());
-              });
+          .ifPresent(state -> {
+            state.problem(nowMs).ifPresent(status::addWarnings);
+            status
+                .getBackupsBuilder()
+                .setDays(state.days())
+                .setExists(state.completeMs() != 0)
+                .setAgeSeconds(state.age(nowMs).toSeconds())
+                .setOverdue(state.isOverdue(nowMs))
+                .setHasCommand(state.hasCommand());
+          });
       if (status.hasBackups()) {
         BackupLag.read(settings.data())
             .addTo(

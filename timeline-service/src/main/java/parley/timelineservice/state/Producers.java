@@ -155,9 +155,8 @@ final class Producers {
     if (producer != null) {
       byHost.remove(producer.host);
       checksum.remove(producer.settled());
-      producer.outcomes.forEach(
-          (kept, outcome) ->
-              checksum.remove(new Change.OutcomeKept(producer.producerId, kept, outcome)));
+      producer.outcomes.forEach((kept, outcome) ->
+          checksum.remove(new Change.OutcomeKept(producer.producerId, kept, outcome)));
     }
     lastOfFenced.put(fenced.producerId(), fenced.lastSequence());
     checksum.add(fenced);

@@ -165,12 +165,11 @@ final class EditedPosts {
             into.offer(post);
           }
         };
-    newest.forEach(
-        (post, edited) -> {
-          if (edits.contains(edited.index())) {
-            offer.accept(post);
-          }
-        });
+    newest.forEach((post, edited) -> {
+      if (edits.contains(edited.index())) {
+        offer.accept(post);
+      }
+    });
     for (List<Long> some : Iterables.partition(edits.descendingSet(), POSTS_READ_AT_ONCE)) {
       // A post is older than its edit. With link previews, all posts of a list may be edited.
       if (!into.isLowest() && !into.wants(some.get(0))) {

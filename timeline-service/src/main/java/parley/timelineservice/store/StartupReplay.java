@@ -61,10 +61,9 @@ record StartupReplay(long lastSlot, boolean slotBySlot) {
     List<Throwable> chain = Throwables.getCausalChain(cause);
     return chain.stream().anyMatch(SQLDataException.class::isInstance)
         || chain.stream()
-            .noneMatch(
-                e ->
-                    e instanceof IOException
-                        || e instanceof SQLException
-                        || e instanceof StorageFailure);
+            .noneMatch(e ->
+                e instanceof IOException
+                    || e instanceof SQLException
+                    || e instanceof StorageFailure);
   }
 }

@@ -494,14 +494,13 @@ public final class StoredTimeline implements TimelineReads {
   @Override
   public List<Slot> slots(long fromSlot, int maxBytes) {
     return database.slots(fromSlot, appliedSlot, maxBytes).stream()
-        .map(
-            row ->
-                new Slot(
-                    row.slot(),
-                    row.epoch().toString(),
-                    row.batch().count(),
-                    row.batch().bytes(),
-                    row.epoch().isRestored()))
+        .map(row ->
+            new Slot(
+                row.slot(),
+                row.epoch().toString(),
+                row.batch().count(),
+                row.batch().bytes(),
+                row.epoch().isRestored()))
         .toList();
   }
 

@@ -63,9 +63,8 @@ final class TagCounts {
         Caffeine.newBuilder()
             .executor(Runnable::run)
             .maximumWeight(cacheBytes)
-            .weigher(
-                (String tag, Counter counter) ->
-                    TAG_BYTES + DailyPosts.POST_BYTES * counter.posts.size())
+            .weigher((String tag, Counter counter) ->
+                TAG_BYTES + DailyPosts.POST_BYTES * counter.posts.size())
             .build();
   }
 

@@ -124,14 +124,13 @@ public final class TimelineFunctions {
                 (name, account) ->
                     account.tokens().stream()
                         .map(Account.GivenToken::token)
-                        .map(
-                            token ->
-                                new Object[] {
-                                  name,
-                                  token.device(),
-                                  clusterTime(token.createdMs()),
-                                  clusterTime(token.expiresMs())
-                                })));
+                        .map(token ->
+                            new Object[] {
+                              name,
+                              token.device(),
+                              clusterTime(token.createdMs()),
+                              clusterTime(token.expiresMs())
+                            })));
     addColumn(rows, "NAME", Types.VARCHAR, TEXT_LENGTH_MAX);
     addColumn(rows, "DEVICE", Types.VARCHAR, TEXT_LENGTH_MAX);
     addColumn(rows, "CREATED_AT", Types.TIMESTAMP_WITH_TIMEZONE, 35);

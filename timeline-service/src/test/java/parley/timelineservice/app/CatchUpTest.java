@@ -139,22 +139,19 @@ class CatchUpTest {
     int before = posts.get();
     await()
         .atMost(ThreeReplicas.PATIENCE)
-        .untilAsserted(
-            () -> {
-              ReplicaStatus primary = replicas.get(replicas.awaitServing()).loop().status();
-              LocalReplica replica = replicas.get(host);
-              ReplicaStatus status = replica.loop().status();
-              replicas.nobodyHalted();
-              assertThat(writing).as("posting goes on").isNotDone();
-              assertThat(posts.get()).as("posts").isGreaterThan(before);
-              assertThat(status.role()).as("role of %s", status).isIn("standby", "primary");
-              assertThat(primary.committedSlot() - status.appliedSlot())
-                  .as("slots of %s that %s lacks", primary, status)
-                  .isLessThanOrEqualTo(PIPELINE_SLOTS);
-              assertThat(replica.disk().accepted())
-                  .as("proposals written, %s", status)
-                  .isPositive();
-            });
+        .untilAsserted(() -> {
+          ReplicaStatus primary = replicas.get(replicas.awaitServing()).loop().status();
+          LocalReplica replica = replicas.get(host);
+          ReplicaStatus status = replica.loop().status();
+          replicas.nobodyHalted();
+          assertThat(writing).as("posting goes on").isNotDone();
+          assertThat(posts.get()).as("posts").isGreaterThan(before);
+          assertThat(status.role()).as("role of %s", status).isIn("standby", "primary");
+          assertThat(primary.committedSlot() - status.appliedSlot())
+              .as("slots of %s that %s lacks", primary, status)
+              .isLessThanOrEqualTo(PIPELINE_SLOTS);
+          assertThat(replica.disk().accepted()).as("proposals written, %s", status).isPositive();
+        });
   }
 
   private void everybodyHoldsThePosts() {
@@ -163,13 +160,12 @@ class CatchUpTest {
     }
     await()
         .atMost(ThreeReplicas.PATIENCE)
-        .until(
-            () ->
-                replicas.running().stream()
-                        .map(replica -> replica.loop().status().appliedSlot())
-                        .distinct()
-                        .count()
-                    == 1);
+        .until(() ->
+            replicas.running().stream()
+                    .map(replica -> replica.loop().status().appliedSlot())
+                    .distinct()
+                    .count()
+                == 1);
     Set<Long> hashes =
         List.of(1, 2, 3).stream()
             .map(host -> replicas.stop(host).stateHash())

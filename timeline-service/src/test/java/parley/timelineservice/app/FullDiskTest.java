@@ -104,11 +104,10 @@ class FullDiskTest {
     await()
         .atMost(FULL_WITHIN)
         .pollInterval(Duration.ZERO)
-        .until(
-            () -> {
-              post();
-              return ended.isDone();
-            });
+        .until(() -> {
+          post();
+          return ended.isDone();
+        });
     assertThat(ended.join())
         .contains("nothing more is acknowledged", NO_SPACE, "free some and start again")
         .doesNotContain("\n");
@@ -127,14 +126,13 @@ class FullDiskTest {
   private void awaitTakesPart() {
     await()
         .atMost(ThreeReplicas.PATIENCE)
-        .until(
-            () -> {
-              post();
-              // After a pause of the others it may be elected.
-              String role = replicas.get(HOST).loop().status().role();
-              return List.of("standby", "primary").contains(role)
-                  && replicas.get(HOST).disk().accepted() > 0;
-            });
+        .until(() -> {
+          post();
+          // After a pause of the others it may be elected.
+          String role = replicas.get(HOST).loop().status().role();
+          return List.of("standby", "primary").contains(role)
+              && replicas.get(HOST).disk().accepted() > 0;
+        });
   }
 
   private void everybodyHoldsThePosts() {

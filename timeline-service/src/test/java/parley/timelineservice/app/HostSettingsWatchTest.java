@@ -124,13 +124,12 @@ class HostSettingsWatchTest {
   private Optional<Report> status(String address) {
     return Optional.of(address.charAt("127.0.0.".length()) - '0')
         .filter(running::containsKey)
-        .map(
-            host ->
-                StatusReply.newBuilder()
-                    .setStatus(StatusUpdate.newBuilder().setHost(host))
-                    .putAllHostSettings(known(host).byHost().get(host))
-                    .setBackupEra(known(host).backupEra())
-                    .build())
+        .map(host ->
+            StatusReply.newBuilder()
+                .setStatus(StatusUpdate.newBuilder().setHost(host))
+                .putAllHostSettings(known(host).byHost().get(host))
+                .setBackupEra(known(host).backupEra())
+                .build())
         .map(Report::of);
   }
 

@@ -126,13 +126,11 @@ class OneHistoryTest {
     }
     await()
         .atMost(ThreeReplicas.PATIENCE)
-        .until(
-            () ->
-                replicas.running().stream()
-                    .allMatch(
-                        replica ->
-                            replica.loop().peerCheck().agreed()
-                                && replica.loop().status().role().equals("newcomer")));
+        .until(() ->
+            replicas.running().stream()
+                .allMatch(replica ->
+                    replica.loop().peerCheck().agreed()
+                        && replica.loop().status().role().equals("newcomer")));
 
     for (int host = 1; host <= ThreeReplicas.COUNT; host++) {
       replicas.stop(host);

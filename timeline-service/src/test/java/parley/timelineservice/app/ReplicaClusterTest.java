@@ -98,11 +98,10 @@ class ReplicaClusterTest {
             .containsExactly(Outcome.POLL_ENDED, Outcome.DONE);
         await()
             .atMost(ThreeReplicas.PATIENCE)
-            .untilAsserted(
-                () ->
-                    assertThat(replicas.running())
-                        .map(each -> each.reads().appliedIndex())
-                        .containsOnly(ended + 2));
+            .untilAsserted(() ->
+                assertThat(replicas.running())
+                    .map(each -> each.reads().appliedIndex())
+                    .containsOnly(ended + 2));
         replicas.stop(primary);
         replicas.start(primary);
       }

@@ -66,13 +66,11 @@ class RollingUpgradeTest {
       await()
           .atMost(ThreeReplicas.PATIENCE)
           .ignoreExceptions()
-          .untilAsserted(
-              () ->
-                  assertThat(replicas.status(1).getObjectionsList())
-                      .singleElement()
-                      .asString()
-                      .contains(
-                          "host 3 is more than one release behind", "stop all hosts, install"));
+          .untilAsserted(() ->
+              assertThat(replicas.status(1).getObjectionsList())
+                  .singleElement()
+                  .asString()
+                  .contains("host 3 is more than one release behind", "stop all hosts, install"));
       replicas.post("without host 3");
       assertThat(replicas.get(3).format()).as("it has copied nothing").isZero();
       replicas.nobodyHalted();

@@ -53,12 +53,11 @@ final class StoreClient {
     if (answer[0] == null) {
       await()
           .atMost(ThreeReplicas.PATIENCE)
-          .until(
-              () -> {
-                reconnect();
-                answer[0] = submit(firstSequence, commands);
-                return answer[0] != null;
-              });
+          .until(() -> {
+            reconnect();
+            answer[0] = submit(firstSequence, commands);
+            return answer[0] != null;
+          });
     }
     return answer[0];
   }

@@ -63,11 +63,9 @@ class StrangersTest {
           .doesNotContainKeys(Status.Code.INTERNAL, Status.Code.UNKNOWN);
       await()
           .atMost(ThreeReplicas.PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(replicas.running())
-                      .allSatisfy(
-                          r -> assertThat(ThreeReplicas.texts(r)).containsSubsequence(texts)));
+          .untilAsserted(() ->
+              assertThat(replicas.running())
+                  .allSatisfy(r -> assertThat(ThreeReplicas.texts(r)).containsSubsequence(texts)));
     }
   }
 

@@ -155,9 +155,8 @@ final class ThreeReplicas implements AutoCloseable {
   }
 
   void nobodyHalted() {
-    replicas.forEach(
-        (host, replica) ->
-            assertThat(replica.halted()).as("why host %d halted", host).isNotCompleted());
+    replicas.forEach((host, replica) ->
+        assertThat(replica.halted()).as("why host %d halted", host).isNotCompleted());
   }
 
   List<String> addresses() {
@@ -222,15 +221,12 @@ final class ThreeReplicas implements AutoCloseable {
     PeerCheck own = get(host).loop().peerCheck();
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                running().stream()
-                    .map(replica -> replica.loop().peerCheck())
-                    .filter(other -> other != own)
-                    .allMatch(
-                        other ->
-                            other.mostHeard(own.introduction().incarnation())
-                                == own.durableRecords()));
+        .until(() ->
+            running().stream()
+                .map(replica -> replica.loop().peerCheck())
+                .filter(other -> other != own)
+                .allMatch(other ->
+                    other.mostHeard(own.introduction().incarnation()) == own.durableRecords()));
   }
 
   /** The sequence of the producer's next command. */

@@ -42,9 +42,8 @@ class RoleTest {
 
   @Test
   void onlyTheStepsOfTheTableAreTaken() {
-    ROLES.forEach(
-        (name, role) ->
-            ROLES.forEach((nextName, next) -> check(name + " > " + nextName, role, next)));
+    ROLES.forEach((name, role) ->
+        ROLES.forEach((nextName, next) -> check(name + " > " + nextName, role, next)));
   }
 
   @Test

@@ -276,11 +276,10 @@ class PictureKeeperTest {
 
     commit(new Command.RemovePost("ann", post));
     eventually()
-        .until(
-            () -> {
-              keeper.turn();
-              return store.lost() == 0;
-            });
+        .until(() -> {
+          keeper.turn();
+          return store.lost() == 0;
+        });
   }
 
   @Test

@@ -113,14 +113,13 @@ class ProposalQueueRandomTest {
     int waiting = proposals.waiting();
     proposals
         .nextBatch()
-        .ifPresent(
-            joined -> {
-              assertThat(joined.bytes().length).isLessThanOrEqualTo(BATCH_MAX);
-              String entries = new String(joined.bytes(), UTF_8);
-              assertThat(entries.split(";")).hasSize(joined.count());
-              assertThat(proposals.waiting()).isEqualTo(waiting - joined.count());
-              log.add(entries);
-            });
+        .ifPresent(joined -> {
+          assertThat(joined.bytes().length).isLessThanOrEqualTo(BATCH_MAX);
+          String entries = new String(joined.bytes(), UTF_8);
+          assertThat(entries.split(";")).hasSize(joined.count());
+          assertThat(proposals.waiting()).isEqualTo(waiting - joined.count());
+          log.add(entries);
+        });
   }
 
   private void applyOne() {

@@ -77,15 +77,14 @@ final class GroupCosts {
       long next = replica.timeline.nextSequence(TestReplica.PRODUCER);
       replica.commit(
           IntStream.range(0, posts.size())
-              .mapToObj(
-                  i ->
-                      new Entry(
-                          TestReplica.PRODUCER,
-                          next + i,
-                          true,
-                          Deed.NONE,
-                          posts.get(i).group(),
-                          posts.get(i).command()))
+              .mapToObj(i ->
+                  new Entry(
+                      TestReplica.PRODUCER,
+                      next + i,
+                      true,
+                      Deed.NONE,
+                      posts.get(i).group(),
+                      posts.get(i).command()))
               .toList());
     }
     replica.store();

@@ -43,9 +43,8 @@ public final class GroupLog {
   private GroupLog(boolean withSecrets) {
     this.withSecrets = withSecrets;
     batches.add(Script.register(TestReplica.PRODUCER, 1, 0));
-    USERS.forEach(
-        name ->
-            add("", GroupRef.NONE, new Command.CreateUser(name, Command.Profile.EMPTY, "hash", 1)));
+    USERS.forEach(name ->
+        add("", GroupRef.NONE, new Command.CreateUser(name, Command.Profile.EMPTY, "hash", 1)));
     add(Deed.host(1), GroupRef.NONE, new Command.SetStanding("root", Standing.ADMINISTRATOR));
     add("", GroupRef.NONE, new Command.CreateGroup("ann", "class", "Year Five", "", true, 1_000));
     List.of("bob", "dee", "eve")

@@ -335,11 +335,10 @@ class GroupQueriesTest {
         .containsExactly(
             added, new Command.SetMembership("fay", "fay", MEMBER, true, link, ann, 1));
     assertThat(List.of("ann", "bob"))
-        .map(
-            user ->
-                queries
-                    .community(CommunityRequest.newBuilder().setCaller(user).build())
-                    .getInvitationsCount())
+        .map(user ->
+            queries
+                .community(CommunityRequest.newBuilder().setCaller(user).build())
+                .getInvitationsCount())
         .containsExactly(1, 0);
     assertThat(
             queries

@@ -96,12 +96,11 @@ public final class MemoryTimeline {
   private void edit(long post, long edit) {
     edits++;
     newestEdits.put(post, edit);
-    postings.forEach(
-        (key, list) -> {
-          if (PostingKind.followsText(key)) {
-            list.remove(post);
-          }
-        });
+    postings.forEach((key, list) -> {
+      if (PostingKind.followsText(key)) {
+        list.remove(post);
+      }
+    });
     for (long key :
         PostingKeys.of(post, entry(post), name -> state.community().users().idAt(name, edit))) {
       if (PostingKind.followsText(key)) {
@@ -220,10 +219,9 @@ public final class MemoryTimeline {
     List<Integer> users =
         IntStream.range(0, run.size())
             .boxed()
-            .flatMap(
-                i ->
-                    run.get(i).command().users().stream()
-                        .map(name -> state.community().users().idAt(name, firstIndex + i)))
+            .flatMap(i ->
+                run.get(i).command().users().stream()
+                    .map(name -> state.community().users().idAt(name, firstIndex + i)))
             .toList();
     return new TimelineReads.Run(firstIndex, run.size(), bytes.toByteArray(), users);
   }
@@ -303,11 +301,10 @@ public final class MemoryTimeline {
     }
     return all.stream()
         .filter(index -> index > wanted.behindIndex() && index <= wanted.upToIndex())
-        .filter(
-            index ->
-                PostingKind.DELETED_REPLIES.has(key)
-                    ? !lasts(index)
-                    : PostingKind.DEEDS.has(key) || !isRemovedAlone(index))
+        .filter(index ->
+            PostingKind.DELETED_REPLIES.has(key)
+                ? !lasts(index)
+                : PostingKind.DEEDS.has(key) || !isRemovedAlone(index))
         .filter(index -> !PostingKind.hasResponses(key) || lasts(index))
         .limit(wanted.limit())
         .toList();
@@ -417,11 +414,10 @@ public final class MemoryTimeline {
     public List<TagWeek> tagWeeks(List<String> tags, int firstDay, Set<Integer> hiddenAuthors) {
       TagWeek.Progress progress = countMoreTags();
       return tags.stream()
-          .map(
-              tag ->
-                  IntStream.range(firstDay, firstDay + TagWeek.DAYS)
-                      .mapToObj(day -> tagDay(tag, day, hiddenAuthors))
-                      .toList())
+          .map(tag ->
+              IntStream.range(firstDay, firstDay + TagWeek.DAYS)
+                  .mapToObj(day -> tagDay(tag, day, hiddenAuthors))
+                  .toList())
           .map(days -> new TagWeek(days, progress))
           .toList();
     }

@@ -210,12 +210,11 @@ class PostQueriesTest {
   void historyThatIsTooLargeForOneMessageLeavesOutWhatIsFurthestAndSaysSo() {
     List<TimelineReads.IndexedPost> posts =
         LongStream.rangeClosed(1, 10)
-            .mapToObj(
-                i ->
-                    new TimelineReads.IndexedPost(
-                        i,
-                        new Command.Post(
-                            "ann", "x".repeat(1_000), 0, 0, true, new Command.PostKey(-5, i))))
+            .mapToObj(i ->
+                new TimelineReads.IndexedPost(
+                    i,
+                    new Command.Post(
+                        "ann", "x".repeat(1_000), 0, 0, true, new Command.PostKey(-5, i))))
             .toList();
     TimelineReads.Found found = new TimelineReads.Found(posts, 3);
     HistoryReply.Builder cut = ReplyCodec.toProto(found, false, 2_500);

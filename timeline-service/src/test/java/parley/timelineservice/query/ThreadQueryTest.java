@@ -251,11 +251,10 @@ class ThreadQueryTest {
     replies(500, index -> "ann", index -> root);
     CountedReads counted = new CountedReads(replica.reads);
 
-    assertThatThrownBy(
-            () ->
-                Cancellation.run(
-                    () -> counted.work > 200,
-                    () -> slice(counted.reads, ThreadCursor.getDefaultInstance(), 500)))
+    assertThatThrownBy(() ->
+            Cancellation.run(
+                () -> counted.work > 200,
+                () -> slice(counted.reads, ThreadCursor.getDefaultInstance(), 500)))
         .isInstanceOf(CancellationException.class);
     assertThat(counted.work).isLessThan(250);
   }

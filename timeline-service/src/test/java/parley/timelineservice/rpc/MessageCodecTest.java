@@ -81,10 +81,9 @@ class MessageCodecTest {
 
   @Test
   void messageOfAKindThatIsNotKnownIsRefusedWithItsSender() {
-    assertThatThrownBy(
-            () ->
-                MessageCodec.fromProto(
-                    parley.proto.replication.Envelope.newBuilder().setFrom(3).build()))
+    assertThatThrownBy(() ->
+            MessageCodec.fromProto(
+                parley.proto.replication.Envelope.newBuilder().setFrom(3).build()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("Host 3");
   }

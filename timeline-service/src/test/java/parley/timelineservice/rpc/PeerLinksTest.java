@@ -73,11 +73,10 @@ class PeerLinksTest {
     peer.peerMessages.remove(LAST_PROBE);
     int before = peer.peerMessages.size();
     soon()
-        .until(
-            () -> {
-              links.send(2, fetch(2));
-              return peer.peerMessages.size() > before;
-            });
+        .until(() -> {
+          links.send(2, fetch(2));
+          return peer.peerMessages.size() > before;
+        });
     links.send(2, LAST_PROBE);
     soon().until(() -> peer.peerMessages.contains(LAST_PROBE));
   }
@@ -148,11 +147,10 @@ class PeerLinksTest {
     for (int count = 1; count <= 2; count++) {
       past.records = count;
       soon()
-          .until(
-              () -> {
-                links.send(2, accept(1, 10));
-                return peer.peerCheck.mostHeard(10) == past.records;
-              });
+          .until(() -> {
+            links.send(2, accept(1, 10));
+            return peer.peerCheck.mostHeard(10) == past.records;
+          });
     }
     assertThat(peer.peerMessages).isEmpty();
 
@@ -189,11 +187,10 @@ class PeerLinksTest {
     peer.taking = CompletableFuture.completedFuture(null);
     stalled.complete(null);
     soon()
-        .until(
-            () -> {
-              links.send(2, accept(sent + 1, 10));
-              return acceptedSlots().contains((long) sent + 1);
-            });
+        .until(() -> {
+          links.send(2, accept(sent + 1, 10));
+          return acceptedSlots().contains((long) sent + 1);
+        });
     assertThat(acceptedSlots().stream().filter(slot -> slot <= sent))
         .isSorted()
         .doesNotHaveDuplicates()

@@ -358,12 +358,11 @@ final class History {
 
   private void checkGraph(SimulatedNode node) {
     Graphs.read(effective.subList(0, node.effective().size()))
-        .forEach(
-            (user, followees) -> {
-              List<String> read = Graphs.followees(node.timeline().community(), user);
-              boolean same = read.equals(List.copyOf(followees.keySet()));
-              Violation.unless(same, NAME, "%s: %s follows %s", node, user, read);
-            });
+        .forEach((user, followees) -> {
+          List<String> read = Graphs.followees(node.timeline().community(), user);
+          boolean same = read.equals(List.copyOf(followees.keySet()));
+          Violation.unless(same, NAME, "%s: %s follows %s", node, user, read);
+        });
   }
 
   /** A follower gets what has this index. */

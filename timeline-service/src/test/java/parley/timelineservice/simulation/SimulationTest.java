@@ -60,14 +60,13 @@ class SimulationTest {
     Tally total = new Tally();
     seeds
         .parallel()
-        .forEach(
-            seed -> {
-              Tally tally = new Tally();
-              new Simulation(seed, voters, observers).run(tally);
-              synchronized (total) {
-                total.add(tally);
-              }
-            });
+        .forEach(seed -> {
+          Tally tally = new Tally();
+          new Simulation(seed, voters, observers).run(tally);
+          synchronized (total) {
+            total.add(tally);
+          }
+        });
     return total;
   }
 }

@@ -88,12 +88,11 @@ final class Tally {
   public String toString() {
     String each =
         faults.entrySet().stream()
-            .map(
-                fault ->
-                    "%s %,d"
-                        .formatted(
-                            fault.getKey().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                            fault.getValue()))
+            .map(fault ->
+                "%s %,d"
+                    .formatted(
+                        fault.getKey().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                        fault.getValue()))
             .collect(Collectors.joining(", "));
     return "%s%n%,d slots chosen, %,d commands in effect, %,d reads%nfaults: %s"
         .formatted(progress(), slots, effects, reads, each);

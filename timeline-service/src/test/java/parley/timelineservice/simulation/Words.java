@@ -26,12 +26,10 @@ final class Words {
 
   /** The entries of a batch as producer:sequence. */
   static Object batch(Batch batch) {
-    return late(
-        () ->
-            EntryCodec.decode(batch.bytes()).stream()
-                .map(
-                    entry -> Long.toHexString(entry.producerId() & 0xFFFF) + ":" + entry.sequence())
-                .collect(Collectors.joining(", ", "[", "]")));
+    return late(() ->
+        EntryCodec.decode(batch.bytes()).stream()
+            .map(entry -> Long.toHexString(entry.producerId() & 0xFFFF) + ":" + entry.sequence())
+            .collect(Collectors.joining(", ", "[", "]")));
   }
 
   /** What is made a text only if it is needed: most runs never fail. */

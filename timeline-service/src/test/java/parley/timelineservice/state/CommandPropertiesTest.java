@@ -60,12 +60,11 @@ class CommandPropertiesTest {
         List.of(
             new Entry(1, 0, new Command.Register(1, 0)),
             new Entry(0, 0, new Command.RaiseFormat(LAST_FORMAT))));
-    USERS.forEach(
-        user ->
-            commit(
-                Deed.NONE,
-                GroupRef.NONE,
-                new Command.CreateUser(user, Command.Profile.EMPTY, "hash", 0)));
+    USERS.forEach(user ->
+        commit(
+            Deed.NONE,
+            GroupRef.NONE,
+            new Command.CreateUser(user, Command.Profile.EMPTY, "hash", 0)));
     commit(
         new Deed(Deed.host(1), 0),
         GroupRef.NONE,

@@ -239,11 +239,8 @@ final class CommunityModel {
     blocks.removeIf(pair -> pair.contains(name));
     reports
         .values()
-        .removeIf(
-            report ->
-                format < 7
-                    ? report.users().contains(name)
-                    : isOwnWish && report.name().equals(name));
+        .removeIf(report ->
+            format < 7 ? report.users().contains(name) : isOwnWish && report.name().equals(name));
     endLinksFor(name);
     endLinksBy(name);
     return DONE;

@@ -73,10 +73,9 @@ class CompactMemoryTest {
     for (int followee : new int[] {0, 1, 2, 9, 2_047, 2_048, users - 1}) {
       int[] scanned =
           IntStream.range(0, users)
-              .filter(
-                  id ->
-                      IntStream.of(applied.follows().followees(id, 0, users).ids())
-                          .anyMatch(it -> it == followee))
+              .filter(id ->
+                  IntStream.of(applied.follows().followees(id, 0, users).ids())
+                      .anyMatch(it -> it == followee))
               .toArray();
       for (Community each : List.of(applied, community)) {
         assertThat(each.follows().followers(followee).from(0).toArray()).isEqualTo(scanned);
@@ -130,38 +129,36 @@ class CompactMemoryTest {
   void memoryIsCountedAsItIsTaken() {
     int users = 20_000;
     int follows = 50;
-    isCounted(
-        () -> {
-          create(users);
-          for (int follower = 0; follower < users; follower++) {
-            for (int i = 1; i <= follows; i++) {
-              int followee = (follower + i) % users;
-              community.follows().make(new Change.Followed(follower, followee, users + 1L + i));
-              community.mutes().make(new Change.Muted(follower, followee, 0));
-            }
-          }
-        });
+    isCounted(() -> {
+      create(users);
+      for (int follower = 0; follower < users; follower++) {
+        for (int i = 1; i <= follows; i++) {
+          int followee = (follower + i) % users;
+          community.follows().make(new Change.Followed(follower, followee, users + 1L + i));
+          community.mutes().make(new Change.Muted(follower, followee, 0));
+        }
+      }
+    });
   }
 
   @Test
   @Tag("exhaustive")
   void memoryOfAccountsIsCounted() {
     int users = 20_000;
-    isCounted(
-        () -> {
-          create(users);
-          for (int id = 0; id < users; id++) {
-            Command.Profile profile = new Command.Profile("Üser " + id, "\u20AC".repeat(id % 200));
-            ByteString digest = ByteString.copyFrom(new byte[32]);
-            Account account =
-                Account.NONE
-                    .withProfile(profile, 1 + 4L * id)
-                    .withPassword("x".repeat(56) + (1_000 + id % 9_000), Identity.NONE, 2 + 4L * id)
-                    .withToken(new Command.Token(digest, "device " + id, 0, 1), 3 + 4L * id, 0)
-                    .withToken(new Command.Token(digest, "other " + id, 0, 1), 4 + 4L * id, 0);
-            community.accounts().make(new Change.AccountStands(id, account));
-          }
-        });
+    isCounted(() -> {
+      create(users);
+      for (int id = 0; id < users; id++) {
+        Command.Profile profile = new Command.Profile("Üser " + id, "\u20AC".repeat(id % 200));
+        ByteString digest = ByteString.copyFrom(new byte[32]);
+        Account account =
+            Account.NONE
+                .withProfile(profile, 1 + 4L * id)
+                .withPassword("x".repeat(56) + (1_000 + id % 9_000), Identity.NONE, 2 + 4L * id)
+                .withToken(new Command.Token(digest, "device " + id, 0, 1), 3 + 4L * id, 0)
+                .withToken(new Command.Token(digest, "other " + id, 0, 1), 4 + 4L * id, 0);
+        community.accounts().make(new Change.AccountStands(id, account));
+      }
+    });
     long counted = community.bytes();
     for (int id = 0; id < users; id++) {
       community.accounts().make(new Change.AccountStands(id, Account.NONE));

@@ -85,12 +85,11 @@ public final class SeatModel {
   /** Returns the talks of a user, each with its read index. */
   public Map<Long, Long> seatsOf(String user) {
     Map<Long, Long> seats = new TreeMap<>();
-    talks.forEach(
-        (talk, people) -> {
-          if (people.containsKey(user)) {
-            seats.put(talk, people.get(user));
-          }
-        });
+    talks.forEach((talk, people) -> {
+      if (people.containsKey(user)) {
+        seats.put(talk, people.get(user));
+      }
+    });
     return seats;
   }
 

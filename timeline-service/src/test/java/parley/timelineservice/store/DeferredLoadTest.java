@@ -83,9 +83,8 @@ class DeferredLoadTest {
     try (Statement query = connection.createStatement()) {
       assertThat(query.executeQuery("SELECT * FROM old WHERE id = 1999").next()).isTrue();
       assertThatThrownBy(() -> query.executeQuery("SELECT * FROM old WHERE id = 1050"))
-          .satisfies(
-              e ->
-                  assertThat(file.writeFailure(e).damage()).isEqualTo(StorageFailure.Damage.STATE));
+          .satisfies(e ->
+              assertThat(file.writeFailure(e).damage()).isEqualTo(StorageFailure.Damage.STATE));
     }
     DatabaseFile.shutDown(connection);
   }

@@ -267,15 +267,13 @@ class EditedPostsTest {
     long post = replica.commitProven(post("user0", "text")).lastIndex();
     AtomicBoolean isEditing = new AtomicBoolean(true);
     CompletableFuture<Void> reading =
-        CompletableFuture.runAsync(
-            () -> {
-              do {
-                assertThat(texts(replica.reads)).containsExactly("text");
-                byte[] copied = replica.storage.committed(3, 1).get(0).batch().bytes();
-                assertThat(EntryCodec.decodeAt(copied, 0).command())
-                    .isInstanceOf(Command.Post.class);
-              } while (isEditing.get());
-            });
+        CompletableFuture.runAsync(() -> {
+          do {
+            assertThat(texts(replica.reads)).containsExactly("text");
+            byte[] copied = replica.storage.committed(3, 1).get(0).batch().bytes();
+            assertThat(EntryCodec.decodeAt(copied, 0).command()).isInstanceOf(Command.Post.class);
+          } while (isEditing.get());
+        });
     try {
       for (int i = 0; i < 50; i++) {
         replica.commitProven(edit("user0", post, "text"));

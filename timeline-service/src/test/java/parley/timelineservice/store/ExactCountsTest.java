@@ -135,10 +135,8 @@ class ExactCountsTest {
     assertThat(
             Stream.generate(() -> replica.reads.tagWeeks(TAGS, firstDay, hidden))
                 .limit(100)
-                .filter(
-                    weeks ->
-                        weeks.stream()
-                            .allMatch(week -> week.progress() == TagWeek.Progress.COMPLETE))
+                .filter(weeks ->
+                    weeks.stream().allMatch(week -> week.progress() == TagWeek.Progress.COMPLETE))
                 .findFirst())
         .contains(model.reads().tagWeeks(TAGS, firstDay, hidden));
   }

@@ -52,12 +52,11 @@ final class RandomTexts {
         IntStream.range(0, TAGS).mapToLong(tag -> PostingKind.tag("tag" + tag)),
         IntStream.range(0, USERS)
             .asLongStream()
-            .flatMap(
-                user ->
-                    LongStream.of(
-                        PostingKind.MEDIA.key(user),
-                        PostingKind.NOTICES.key(user),
-                        PostingKind.REPLY_NOTICES.key(user))));
+            .flatMap(user ->
+                LongStream.of(
+                    PostingKind.MEDIA.key(user),
+                    PostingKind.NOTICES.key(user),
+                    PostingKind.REPLY_NOTICES.key(user))));
   }
 
   /** Returns the marks in a text. */

@@ -89,13 +89,12 @@ public class ReleasedDataTest {
       replica.commit(new Deed(Deed.host(1), 0), Asset.PRIVACY_NOTICE.set(ByteString.EMPTY));
       replica.store();
       TestReplica.eventually()
-          .untilAsserted(
-              () ->
-                  assertThat(unerased(replica))
-                      .as(
-                          "commands that need a TextRemoved in their rule, or a list in"
-                              + " Eraser.written")
-                      .isEmpty());
+          .untilAsserted(() ->
+              assertThat(unerased(replica))
+                  .as(
+                      "commands that need a TextRemoved in their rule, or a list in"
+                          + " Eraser.written")
+                  .isEmpty());
     }
   }
 
@@ -108,12 +107,11 @@ public class ReleasedDataTest {
             community.secondFactors().challengeKey().orElseThrow().command());
     return LongStream.rangeClosed(1, replica.timeline.appliedSlot())
         .mapToObj(slot -> replica.storage.committed(slot, 1).get(0).batch().bytes())
-        .flatMap(
-            batch -> {
-              List<Entry> erased =
-                  EntryCodec.decode(EntryCodec.withoutTexts(batch, (at, user) -> true));
-              return EntryCodec.decode(batch).stream().filter(entry -> !erased.contains(entry));
-            })
+        .flatMap(batch -> {
+          List<Entry> erased =
+              EntryCodec.decode(EntryCodec.withoutTexts(batch, (at, user) -> true));
+          return EntryCodec.decode(batch).stream().filter(entry -> !erased.contains(entry));
+        })
         .map(Entry::command)
         .filter(command -> !keys.contains(command))
         .toList();
@@ -148,12 +146,11 @@ public class ReleasedDataTest {
 
   static Stream<Arguments> hosts() throws IOException {
     return Release.all().stream()
-        .flatMap(
-            release ->
-                Stream.of(
-                    Arguments.of(release, 1, false, 0, true, 1),
-                    Arguments.of(release, 2, true, 0, true, 0),
-                    Arguments.of(release, 3, false, 177, false, 0)));
+        .flatMap(release ->
+            Stream.of(
+                Arguments.of(release, 1, false, 0, true, 1),
+                Arguments.of(release, 2, true, 0, true, 0),
+                Arguments.of(release, 3, false, 177, false, 0)));
   }
 
   @ParameterizedTest

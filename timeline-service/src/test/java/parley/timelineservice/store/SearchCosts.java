@@ -83,13 +83,12 @@ final class SearchCosts {
         new TreeSet<>(new Random(2).longs(200, 2 * AUTHORS, reads.appliedIndex()).boxed().toList());
     List<List<String>> posts =
         reads.commands(indexes).stream()
-            .map(
-                one ->
-                    List.of(
-                        ((Command.Post) one.entry().command())
-                            .text()
-                            .replace("\"", " ")
-                            .split(" +", 0)))
+            .map(one ->
+                List.of(
+                    ((Command.Post) one.entry().command())
+                        .text()
+                        .replace("\"", " ")
+                        .split(" +", 0)))
             .filter(words -> words.size() > 6)
             .toList();
     time("warm-up", reads, posts, words -> words.get(0));

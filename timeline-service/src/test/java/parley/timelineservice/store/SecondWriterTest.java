@@ -44,18 +44,16 @@ class SecondWriterTest {
     byte[] before = Files.readAllBytes(file.path());
 
     Throwable failure =
-        CompletableFuture.supplyAsync(
-                () ->
-                    catchThrowable(
-                        () -> {
-                          reader.setAutoCommit(end.equals("close"));
-                          reader.createStatement().execute("SELECT * FROM replica");
-                          if (end.equals("close")) {
-                            reader.close();
-                          } else {
-                            reader.createStatement().execute(end);
-                          }
-                        }))
+        CompletableFuture.supplyAsync(() ->
+                catchThrowable(() -> {
+                  reader.setAutoCommit(end.equals("close"));
+                  reader.createStatement().execute("SELECT * FROM replica");
+                  if (end.equals("close")) {
+                    reader.close();
+                  } else {
+                    reader.createStatement().execute(end);
+                  }
+                }))
             .join();
 
     assertThat(file.path()).hasBinaryContent(before);

@@ -247,11 +247,10 @@ final class StorageScript {
     return changes.stream()
         .flatMap(StorageScript::hiddenIndex)
         .map(index -> command(place(index)))
-        .flatMap(
-            command ->
-                command instanceof Command.AddPicture add
-                    ? Stream.of(add.picture())
-                    : Picture.shownBy(command).stream())
+        .flatMap(command ->
+            command instanceof Command.AddPicture add
+                ? Stream.of(add.picture())
+                : Picture.shownBy(command).stream())
         .map(Picture::file)
         .toList();
   }

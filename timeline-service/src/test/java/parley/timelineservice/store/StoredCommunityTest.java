@@ -223,9 +223,8 @@ class StoredCommunityTest {
     try (TestReplica replica = open()) {
       Community community = replica.reads.community();
       assertThat(List.of("ann", "bob", ""))
-          .map(
-              caller ->
-                  Visibility.of(community, caller, "", 0).joinReason(community.users().id("wes")))
+          .map(caller ->
+              Visibility.of(community, caller, "", 0).joinReason(community.users().id("wes")))
           .containsExactly("phone 555 0100", "", "");
       switch (decision) {
         case "approved" -> replica.commit(ANN, new Command.SetStanding("wes", Standing.MEMBER));

@@ -175,14 +175,12 @@ class StoredTimelineTest {
   private static void compareGraph(List<Entry> entries, Community community) {
     Map<String, Map<String, Long>> lists = Graphs.read(entries);
     assertThat(Graphs.users(community)).containsExactlyElementsOf(lists.keySet());
-    lists.forEach(
-        (user, followees) -> {
-          Followees found =
-              community.follows().followees(community.users().id(user), 0, Integer.MAX_VALUE);
-          assertThat(Graphs.followees(community, user))
-              .containsExactlyElementsOf(followees.keySet());
-          assertThat(found.since()).containsExactly(followees.values().toArray(Long[]::new));
-        });
+    lists.forEach((user, followees) -> {
+      Followees found =
+          community.follows().followees(community.users().id(user), 0, Integer.MAX_VALUE);
+      assertThat(Graphs.followees(community, user)).containsExactlyElementsOf(followees.keySet());
+      assertThat(found.since()).containsExactly(followees.values().toArray(Long[]::new));
+    });
   }
 
   @Test

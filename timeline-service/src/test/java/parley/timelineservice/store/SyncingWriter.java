@@ -49,11 +49,10 @@ public final class SyncingWriter {
 
   private static void exitAtEndOfInput() {
     Thread exit =
-        new Thread(
-            () -> {
-              new Scanner(System.in, StandardCharsets.US_ASCII).forEachRemaining(word -> {});
-              System.exit(EXIT_STATUS);
-            });
+        new Thread(() -> {
+          new Scanner(System.in, StandardCharsets.US_ASCII).forEachRemaining(word -> {});
+          System.exit(EXIT_STATUS);
+        });
     exit.setDaemon(true);
     exit.start();
   }

@@ -58,12 +58,11 @@ class TableRebuildTest {
         replica.commitProven(
             IntStream.range(first, first + 100)
                 .mapToObj(id -> "user" + id)
-                .<Command>flatMap(
-                    name ->
-                        Stream.of(
-                            new Command.CreateUser(name, Command.Profile.EMPTY, "hash", 1),
-                            new Command.Follow(name, "user0"),
-                            new Command.Follow("user0", name)))
+                .<Command>flatMap(name ->
+                    Stream.of(
+                        new Command.CreateUser(name, Command.Profile.EMPTY, "hash", 1),
+                        new Command.Follow(name, "user0"),
+                        new Command.Follow("user0", name)))
                 .toArray(Command[]::new));
       }
       replica.store();

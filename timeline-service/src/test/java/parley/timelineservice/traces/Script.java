@@ -62,11 +62,10 @@ final class Script {
   /** All start with empty disks and form the cluster; nobody leads yet. */
   private void cluster(List<String> names) {
     stage.hosts(names);
-    quietly(
-        () -> {
-          names.forEach(name -> stage.host(name).start());
-          rounds(ROUNDS_TO_FORM);
-        });
+    quietly(() -> {
+      names.forEach(name -> stage.host(name).start());
+      rounds(ROUNDS_TO_FORM);
+    });
   }
 
   /** {@code tick 3}, {@code tick A B 3}, {@code tick A}. */

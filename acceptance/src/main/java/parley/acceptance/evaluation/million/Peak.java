@@ -67,11 +67,10 @@ record Peak(Testbed testbed) {
 
   private static List<UserPlan> plans(String name) {
     return UserPlans.steady(name, List.of(1, 2, 3), 1, HW2_POSTS_PER_HOST, List.of()).stream()
-        .map(
-            plan ->
-                plan.ofLibrary()
-                    ? new UserPlan(plan.user(), true, plan.hosts(), plan.followees(), LIBRARY_PACE)
-                    : plan)
+        .map(plan ->
+            plan.ofLibrary()
+                ? new UserPlan(plan.user(), true, plan.hosts(), plan.followees(), LIBRARY_PACE)
+                : plan)
         .toList();
   }
 

@@ -59,16 +59,15 @@ final class SlowLink implements AutoCloseable {
   }
 
   private static void start(Executor executor, Transfer transfer) {
-    executor.execute(
-        () -> {
-          try {
-            transfer.run();
-          } catch (IOException e) {
-            LOG.trace("a connection has ended", e);
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    executor.execute(() -> {
+      try {
+        transfer.run();
+      } catch (IOException e) {
+        LOG.trace("a connection has ended", e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   int port() {

@@ -139,12 +139,11 @@ public final class LiveStream {
               }
             })
         .connect(connection.host.host(), connection.host.port())
-        .addListener(
-            connected -> {
-              if (!connected.isSuccess()) {
-                counts.lastError = connected.cause().toString();
-              }
-            });
+        .addListener(connected -> {
+          if (!connected.isSuccess()) {
+            counts.lastError = connected.cause().toString();
+          }
+        });
   }
 
   private void onEvent(String event) {

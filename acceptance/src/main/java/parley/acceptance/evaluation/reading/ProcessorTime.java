@@ -25,11 +25,10 @@ public record ProcessorTime(Map<ServiceProcess, Duration> totals, long atNanos) 
   public double msSince(ProcessorTime earlier, Predicate<ServiceProcess> which) {
     return earlier.totals.keySet().stream()
         .filter(which)
-        .mapToDouble(
-            process ->
-                totals.containsKey(process)
-                    ? (double) totals.get(process).minus(earlier.totals.get(process)).toMillis()
-                    : Double.NaN)
+        .mapToDouble(process ->
+            totals.containsKey(process)
+                ? (double) totals.get(process).minus(earlier.totals.get(process)).toMillis()
+                : Double.NaN)
         .sum();
   }
 

@@ -295,21 +295,20 @@ public final class Reading {
             .sendAsync(
                 request(host, "/api/v2/search?type=statuses&q=zeppelin"),
                 HttpResponse.BodyHandlers.ofString())
-            .handle(
-                (response, failure) -> {
-                  List<Long> us =
-                      List.of(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - startNanos));
-                  if (failure != null) {
-                    return new Pages(Double.NaN, us, 0, List.of(failure.toString()));
-                  }
-                  return new Pages(
-                      Double.NaN,
-                      us,
-                      response.body().length(),
-                      response.statusCode() == 200
-                          ? List.of()
-                          : List.of(response.statusCode() + " " + response.body()));
-                });
+            .handle((response, failure) -> {
+              List<Long> us =
+                  List.of(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - startNanos));
+              if (failure != null) {
+                return new Pages(Double.NaN, us, 0, List.of(failure.toString()));
+              }
+              return new Pages(
+                  Double.NaN,
+                  us,
+                  response.body().length(),
+                  response.statusCode() == 200
+                      ? List.of()
+                      : List.of(response.statusCode() + " " + response.body()));
+            });
     while (!search.isDone()) {
       read(host, Workload.HOME, CONNECTIONS, 1);
     }

@@ -292,13 +292,12 @@ public final class SheetTabs {
               .build();
       return client
           .sendAsync(request, HttpResponse.BodyHandlers.ofString())
-          .thenApply(
-              response -> {
-                if (response.statusCode() != 200) {
-                  throw new IllegalStateException(response + ": " + response.body());
-                }
-                return parse(response.body());
-              });
+          .thenApply(response -> {
+            if (response.statusCode() != 200) {
+              throw new IllegalStateException(response + ": " + response.body());
+            }
+            return parse(response.body());
+          });
     }
   }
 }

@@ -72,10 +72,9 @@ final class CallCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     if (method == null) {
       JsonCall.all()
-          .forEach(
-              each ->
-                  out.println(
-                      "%-24s %s".formatted(each.name(), String.join(", ", each.fields())).strip()));
+          .forEach(each ->
+              out.println(
+                  "%-24s %s".formatted(each.name(), String.join(", ", each.fields())).strip()));
       return ExitCode.OK;
     }
     if (operator && user != null) {

@@ -137,19 +137,18 @@ record KeyChange(Path conf, Hosts hosts, Set<Integer> leftOut) {
     Map<Integer, Result> found =
         await(key, now -> now.values().stream().allMatch(Result.SAME::equals));
     List<String> lines = new ArrayList<>();
-    found.forEach(
-        (host, result) ->
-            lines.add(
-                "  host %d: %s"
-                    .formatted(
-                        host,
-                        switch (result) {
-                          case SAME, ALSO_NEXT -> "refuses all earlier keys";
-                          case ALSO_PREVIOUS ->
-                              "still accepts the old key; run parley certs --switch there";
-                          case OTHER -> "has another key; copy this cluster.p12 there";
-                          case SILENT -> "does not answer; it needs this cluster.p12 to start";
-                        })));
+    found.forEach((host, result) ->
+        lines.add(
+            "  host %d: %s"
+                .formatted(
+                    host,
+                    switch (result) {
+                      case SAME, ALSO_NEXT -> "refuses all earlier keys";
+                      case ALSO_PREVIOUS ->
+                          "still accepts the old key; run parley certs --switch there";
+                      case OTHER -> "has another key; copy this cluster.p12 there";
+                      case SILENT -> "does not answer; it needs this cluster.p12 to start";
+                    })));
     for (int host : new TreeSet<>(leftOut)) {
       lines.add(
           "  host %d: left out. If it was stolen, give it no key, and run parley replace %1$d ADDRESS. If it is only down, it needs this cluster.p12 to start"

@@ -159,12 +159,11 @@ final class MessageCommand implements Callable<Integer> {
     if (Terminals.isIn()) {
       tell("each line you type is sent; press Ctrl-D to end");
     }
-    TypedText.forEachLine(
-        (line, which) -> {
-          Optional<String> refusal = trySend(talks, draft.content(line));
-          refusal.ifPresent(why -> tell(which + " was not sent: " + why));
-          anyFailed |= refusal.isPresent();
-        });
+    TypedText.forEachLine((line, which) -> {
+      Optional<String> refusal = trySend(talks, draft.content(line));
+      refusal.ifPresent(why -> tell(which + " was not sent: " + why));
+      anyFailed |= refusal.isPresent();
+    });
   }
 
   /** Returns why this one text is wrong. Throws a failure that the next lines would meet, too. */

@@ -202,11 +202,10 @@ final class PostCommand implements Callable<Integer> {
     TypedText.LineConsumer poster =
         (line, which) ->
             tryGroupPost(client, line)
-                .ifPresent(
-                    why -> {
-                      tell(which + " was not posted: " + Printable.of(why));
-                      exitCode.set(ExitCode.FAILURE);
-                    });
+                .ifPresent(why -> {
+                  tell(which + " was not posted: " + Printable.of(why));
+                  exitCode.set(ExitCode.FAILURE);
+                });
     if (text.isPresent()) {
       poster.accept(text.get(), "this");
     } else {

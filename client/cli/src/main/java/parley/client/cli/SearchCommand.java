@@ -119,18 +119,17 @@ final class SearchCommand implements Callable<Integer> {
         request ->
             search
                 .apply(request)
-                .thenApply(
-                    page -> {
-                      if (page.items().size() < request.size()
-                          && page.next().isPresent()
-                          && !hasReported.getAndSet(true)) {
-                        err.println(
-                            "parley: still searching older posts, which is slow while the search"
-                                + " index is behind; press Ctrl-C to stop");
-                        err.flush();
-                      }
-                      return page;
-                    }));
+                .thenApply(page -> {
+                  if (page.items().size() < request.size()
+                      && page.next().isPresent()
+                      && !hasReported.getAndSet(true)) {
+                    err.println(
+                        "parley: still searching older posts, which is slow while the search"
+                            + " index is behind; press Ctrl-C to stop");
+                    err.flush();
+                  }
+                  return page;
+                }));
   }
 
   private static boolean isTag(String word) {

@@ -36,13 +36,12 @@ final class Author implements AutoCloseable {
     outbox
         .post(post.toText(run))
         .committed()
-        .whenComplete(
-            (index, failure) -> {
-              if (failure == null) {
-                committed.add();
-              }
-              onOver.accept(post, index, failure);
-            });
+        .whenComplete((index, failure) -> {
+          if (failure == null) {
+            committed.add();
+          }
+          onOver.accept(post, index, failure);
+        });
   }
 
   /** Completes when all posts so far were committed or have failed. */

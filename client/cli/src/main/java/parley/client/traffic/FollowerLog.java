@@ -80,14 +80,13 @@ final class FollowerLog implements TimelineListener {
    * each author.
    */
   synchronized void checkAllHaveCome(Map<String, Long> committed) {
-    last.forEach(
-        (author, number) -> {
-          long expected = committed.getOrDefault(author, 0L);
-          if (number < expected) {
-            anomalies.add(
-                "%s received posts by %s up to %d, but not up to %d"
-                    .formatted(follower, author, number, expected));
-          }
-        });
+    last.forEach((author, number) -> {
+      long expected = committed.getOrDefault(author, 0L);
+      if (number < expected) {
+        anomalies.add(
+            "%s received posts by %s up to %d, but not up to %d"
+                .formatted(follower, author, number, expected));
+      }
+    });
   }
 }

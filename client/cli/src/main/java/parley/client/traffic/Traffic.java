@@ -104,14 +104,13 @@ public final class Traffic implements AutoCloseable {
   private CompletableFuture<Boolean> follow(String follower, String followee) {
     return client
         .follow(follower, followee)
-        .whenComplete(
-            (begun, failure) -> {
-              if (failure == null && begun) {
-                begunFollows
-                    .computeIfAbsent(follower, each -> ConcurrentHashMap.newKeySet())
-                    .add(followee);
-              }
-            });
+        .whenComplete((begun, failure) -> {
+          if (failure == null && begun) {
+            begunFollows
+                .computeIfAbsent(follower, each -> ConcurrentHashMap.newKeySet())
+                .add(followee);
+          }
+        });
   }
 
   private Author author(String name) {
@@ -127,13 +126,12 @@ public final class Traffic implements AutoCloseable {
     subscriptions.add(subscription);
     subscription
         .ended()
-        .whenComplete(
-            (closed, failure) -> {
-              if (failure != null) {
-                anomalies.add(
-                    "%s stopped receiving posts: %s".formatted(follower, failure.getMessage()));
-              }
-            });
+        .whenComplete((closed, failure) -> {
+          if (failure != null) {
+            anomalies.add(
+                "%s stopped receiving posts: %s".formatted(follower, failure.getMessage()));
+          }
+        });
     return subscription;
   }
 

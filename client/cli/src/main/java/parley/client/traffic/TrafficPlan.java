@@ -30,11 +30,10 @@ public record TrafficPlan(
   Set<String> users() {
     Set<String> users = new LinkedHashSet<>(authors);
     users.addAll(likes.users());
-    followees.forEach(
-        (follower, followed) -> {
-          users.add(follower);
-          users.addAll(followed);
-        });
+    followees.forEach((follower, followed) -> {
+      users.add(follower);
+      users.addAll(followed);
+    });
     return users;
   }
 

@@ -111,10 +111,9 @@ public final class CommandRun {
   String complaint() {
     return err()
         .lines()
-        .filter(
-            line ->
-                !line.matches(
-                    "parley: (connection to .* lost:|reconnected to |waiting for a frontend; ).*"))
+        .filter(line ->
+            !line.matches(
+                "parley: (connection to .* lost:|reconnected to |waiting for a frontend; ).*"))
         .map(line -> line + "\n")
         .collect(Collectors.joining());
   }

@@ -28,18 +28,10 @@ class HelpTest {
   /** Leaves out the commands that prepare the files of a host. */
   static Stream<String> connectingCommands() {
     return Stream.of(commands())
-        .filter(
-            name ->
-                !List.of(
-                        "certs",
-                        "setup",
-                        "destination",
-                        "drill",
-                        "grow",
-                        "replace",
-                        "observer",
-                        "join")
-                    .contains(name));
+        .filter(name ->
+            !List.of(
+                    "certs", "setup", "destination", "drill", "grow", "replace", "observer", "join")
+                .contains(name));
   }
 
   @ParameterizedTest

@@ -55,19 +55,17 @@ class TypedArgumentsTest {
   /** Returns each command with as many plain arguments as it takes, and two words of a text. */
   static Stream<String> commands() {
     return Stream.of(HelpTest.commands())
-        .map(
-            name ->
-                spec(name).positionalParameters().stream()
-                    .map(it -> it.isMultiValue() ? " 7 7" : it.type().isEnum() ? " add" : " 7")
-                    .collect(Collectors.joining("", name, "")));
+        .map(name ->
+            spec(name).positionalParameters().stream()
+                .map(it -> it.isMultiValue() ? " 7 7" : it.type().isEnum() ? " add" : " 7")
+                .collect(Collectors.joining("", name, "")));
   }
 
   static Stream<String> commandsWithText() {
     return commands()
-        .filter(
-            typed ->
-                spec(typed.split(" ", 2)[0]).positionalParameters().stream()
-                    .anyMatch(it -> List.of("TEXT", "WORD").contains(it.paramLabel())));
+        .filter(typed ->
+            spec(typed.split(" ", 2)[0]).positionalParameters().stream()
+                .anyMatch(it -> List.of("TEXT", "WORD").contains(it.paramLabel())));
   }
 
   @ParameterizedTest

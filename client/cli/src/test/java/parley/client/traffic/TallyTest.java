@@ -17,12 +17,11 @@ class TallyTest {
   @Tag("system")
   void waitsUntilItIsSoMany() throws Exception {
     CompletableFuture<Void> counting =
-        CompletableFuture.runAsync(
-            () -> {
-              for (int i = 0; i < 1_000; i++) {
-                tally.add();
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          for (int i = 0; i < 1_000; i++) {
+            tally.add();
+          }
+        });
     assertThat(tally.awaitAtLeast(1_000, Duration.ofSeconds(20))).isTrue();
     counting.get(20, TimeUnit.SECONDS);
     assertThat(tally.count()).isEqualTo(1_000);

@@ -67,15 +67,13 @@ final class NameLookup implements AutoCloseable {
   /** Looks up a name, unless a lookup is going on already. */
   void ask(ServerAddress address) {
     if (asked.add(address)) {
-      threads.execute(
-          () -> {
-            List<SocketAddress> sockets = lookUp(address);
-            owner.execute(
-                () -> {
-                  asked.remove(address);
-                  answers.accept(address, sockets);
-                });
-          });
+      threads.execute(() -> {
+        List<SocketAddress> sockets = lookUp(address);
+        owner.execute(() -> {
+          asked.remove(address);
+          answers.accept(address, sockets);
+        });
+      });
     }
   }
 

@@ -81,11 +81,10 @@ final class RegistryConnection implements AutoCloseable {
     Runnable changed =
         () -> {
           if (reading.compareAndSet(false, true)) {
-            owner.execute(
-                () -> {
-                  reading.set(false);
-                  read(opened);
-                });
+            owner.execute(() -> {
+              reading.set(false);
+              read(opened);
+            });
           }
         };
     opened

@@ -70,27 +70,25 @@ final class RegistryWatch implements AutoCloseable {
 
   /** Begins to connect. Call this once. */
   void start() {
-    execute(
-        () -> {
-          startedAt = System.nanoTime();
-          lookedUpAt = startedAt;
-          known.remember(remembered, startedAt);
-          tell();
-          connection.open(startedAt);
-        });
+    execute(() -> {
+      startedAt = System.nanoTime();
+      lookedUpAt = startedAt;
+      known.remember(remembered, startedAt);
+      tell();
+      connection.open(startedAt);
+    });
     thread.scheduleWithFixedDelay(
         () -> guarded(this::tick), TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
   }
 
   /** Adds a listener. It runs on this watch's thread and must not block. */
   void add(Consumer<FrontendList> listener) {
-    execute(
-        () -> {
-          listeners.add(listener);
-          if (frontendList != null) {
-            listener.accept(frontendList);
-          }
-        });
+    execute(() -> {
+      listeners.add(listener);
+      if (frontendList != null) {
+        listener.accept(frontendList);
+      }
+    });
   }
 
   void remove(Consumer<FrontendList> listener) {
@@ -122,12 +120,11 @@ final class RegistryWatch implements AutoCloseable {
   /** Ends the session and all threads, soon after this call. */
   @Override
   public void close() {
-    execute(
-        () -> {
-          listeners.clear();
-          names.close();
-          connection.close();
-        });
+    execute(() -> {
+      listeners.clear();
+      names.close();
+      connection.close();
+    });
     thread.shutdown();
   }
 

@@ -96,10 +96,8 @@ final class CommunityMessages {
         message.getAbout(),
         message.getText(),
         message.getPostsList().stream()
-            .<PostDetails>map(
-                post ->
-                    new Messages.Received(
-                        post, message.getMessagesList().contains(post.getIndex())))
+            .<PostDetails>map(post ->
+                new Messages.Received(post, message.getMessagesList().contains(post.getIndex())))
             .toList(),
         Messages.clusterTime(message.getCreateTime()));
   }

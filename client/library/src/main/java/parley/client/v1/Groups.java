@@ -44,15 +44,14 @@ public final class Groups {
   public CompletableFuture<Boolean> exists(String group) {
     return client
         .call(ParleyGrpc.getGetGroupMethod(), GetGroupRequest.newBuilder().setGroup(group).build())
-        .handle(
-            (found, failure) -> {
-              if (failure != null
-                  && Stream.of(Kind.NOT_FOUND, Kind.INVALID, Kind.REFUSED)
-                      .noneMatch(kind -> kind.isOf(failure))) {
-                throw new CompletionException(failure);
-              }
-              return failure == null;
-            });
+        .handle((found, failure) -> {
+          if (failure != null
+              && Stream.of(Kind.NOT_FOUND, Kind.INVALID, Kind.REFUSED)
+                  .noneMatch(kind -> kind.isOf(failure))) {
+            throw new CompletionException(failure);
+          }
+          return failure == null;
+        });
   }
 
   /** Adds a member or approves a request, as a manager. Returns false for an existing member. */

@@ -39,20 +39,19 @@ record GrpcAccounts(GrpcParleyClient client) implements Accounts {
             ParleyGrpc.getCreateUserMethod(),
             CreateUserRequest.newBuilder().setName(name).setPassword(password).build(),
             user -> true);
-    return made.exceptionallyCompose(
-        refusal ->
-            switch (Status.fromThrowable(refusal).getCode()) {
-              // A stranger to a closed community can't ask whether the user was deleted.
-              case ALREADY_EXISTS ->
-                  unlessFound(name, made, ParleyException.Kind.NOT_SIGNED_IN, NOT_MADE);
-              // A closed community asks for a password before it looks at the name. Programs that
-              // create their user at each start must go on working.
-              case INVALID_ARGUMENT ->
-                  password.isEmpty()
-                      ? unlessFound(name, made, ParleyException.Kind.INVALID, made)
-                      : made;
-              default -> made;
-            });
+    return made.exceptionallyCompose(refusal ->
+        switch (Status.fromThrowable(refusal).getCode()) {
+          // A stranger to a closed community can't ask whether the user was deleted.
+          case ALREADY_EXISTS ->
+              unlessFound(name, made, ParleyException.Kind.NOT_SIGNED_IN, NOT_MADE);
+          // A closed community asks for a password before it looks at the name. Programs that
+          // create their user at each start must go on working.
+          case INVALID_ARGUMENT ->
+              password.isEmpty()
+                  ? unlessFound(name, made, ParleyException.Kind.INVALID, made)
+                  : made;
+          default -> made;
+        });
   }
 
   /**
@@ -66,15 +65,14 @@ record GrpcAccounts(GrpcParleyClient client) implements Accounts {
       ParleyException.Kind expected,
       CompletableFuture<Boolean> instead) {
     return find(name)
-        .handle(
-            (user, failure) -> {
-              if (failure == null) {
-                return user.isPresent() ? NOT_MADE : refused;
-              }
-              return expected.isOf(failure)
-                  ? instead
-                  : CompletableFuture.<Boolean>failedFuture(failure);
-            })
+        .handle((user, failure) -> {
+          if (failure == null) {
+            return user.isPresent() ? NOT_MADE : refused;
+          }
+          return expected.isOf(failure)
+              ? instead
+              : CompletableFuture.<Boolean>failedFuture(failure);
+        })
         .thenCompose(result -> result);
   }
 

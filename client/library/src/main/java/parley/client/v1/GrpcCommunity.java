@@ -237,20 +237,18 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   private CompletableFuture<String> signInAfter(
       CompletableFuture<String> call, String name, String password, String device) {
     return call.handle((done, failure) -> failure)
-        .thenCompose(
-            failure -> {
-              if (failure != null && !ParleyException.Kind.REFUSED.isOf(failure)) {
-                return call;
-              }
-              CompletableFuture<String> token = client.accounts().signIn(name, password, device);
-              return token.exceptionallyCompose(
-                  wrong ->
-                      failure != null
-                              && ParleyException.Kind.NOT_SIGNED_IN.isOf(wrong)
-                              && !RetryRules.hasReason(wrong, ErrorReason.SECOND_FACTOR_REQUIRED)
-                          ? call
-                          : token);
-            });
+        .thenCompose(failure -> {
+          if (failure != null && !ParleyException.Kind.REFUSED.isOf(failure)) {
+            return call;
+          }
+          CompletableFuture<String> token = client.accounts().signIn(name, password, device);
+          return token.exceptionallyCompose(wrong ->
+              failure != null
+                      && ParleyException.Kind.NOT_SIGNED_IN.isOf(wrong)
+                      && !RetryRules.hasReason(wrong, ErrorReason.SECOND_FACTOR_REQUIRED)
+                  ? call
+                  : token);
+        });
   }
 
   @Override

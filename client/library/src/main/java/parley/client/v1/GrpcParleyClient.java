@@ -280,14 +280,13 @@ final class GrpcParleyClient implements ParleyClient {
   <T> CompletableFuture<T> inBackground(Callable<T> work) {
     CompletableFuture<T> result = new CompletableFuture<>();
     try {
-      callbacks.execute(
-          () -> {
-            try {
-              result.complete(work.call());
-            } catch (Exception e) {
-              result.completeExceptionally(e);
-            }
-          });
+      callbacks.execute(() -> {
+        try {
+          result.complete(work.call());
+        } catch (Exception e) {
+          result.completeExceptionally(e);
+        }
+      });
     } catch (RejectedExecutionException closed) {
       result.completeExceptionally(ended.orElseThrow());
     }
@@ -349,12 +348,11 @@ final class GrpcParleyClient implements ParleyClient {
     ended = Optional.of(why);
     failAll(why);
     loop.execute(connector::close);
-    loop.execute(
-        () -> {
-          frontend = Optional.empty();
-          callbacks.shutdown();
-          loop.close();
-        });
+    loop.execute(() -> {
+      frontend = Optional.empty();
+      callbacks.shutdown();
+      loop.close();
+    });
   }
 
   private void failAll(ParleyException why) {

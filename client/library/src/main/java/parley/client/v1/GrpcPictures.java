@@ -58,10 +58,9 @@ record GrpcPictures(GrpcParleyClient client, String user) implements Pictures {
   public CompletableFuture<Picture> upload(Path file, String description, LongConsumer sent) {
     return client
         .inBackground(() -> read(file))
-        .thenCompose(
-            read ->
-                upload(read, description, sent)
-                    .exceptionallyCompose(e -> CompletableFuture.failedFuture(naming(file, e))));
+        .thenCompose(read ->
+            upload(read, description, sent)
+                .exceptionallyCompose(e -> CompletableFuture.failedFuture(naming(file, e))));
   }
 
   @Override
@@ -70,20 +69,19 @@ record GrpcPictures(GrpcParleyClient client, String user) implements Pictures {
     var unused =
         client
             .inBackground(() -> size(file))
-            .thenCompose(
-                size -> {
-                  CompletableFuture<Picture> upload =
-                      client.upload(
-                          new PictureUpload.Source(
-                              ParleyGrpc.getAddClipMethod(),
-                              opening(description).setSizeBytes(size).build(),
-                              size,
-                              offset -> client.inBackground(() -> readBlock(file, offset, size))),
-                          sent);
-                  var unusedLink = id.whenComplete((done, why) -> upload.cancel(false));
-                  return upload.exceptionallyCompose(
-                      e -> CompletableFuture.failedFuture(naming(file, e)));
-                })
+            .thenCompose(size -> {
+              CompletableFuture<Picture> upload =
+                  client.upload(
+                      new PictureUpload.Source(
+                          ParleyGrpc.getAddClipMethod(),
+                          opening(description).setSizeBytes(size).build(),
+                          size,
+                          offset -> client.inBackground(() -> readBlock(file, offset, size))),
+                      sent);
+              var unusedLink = id.whenComplete((done, why) -> upload.cancel(false));
+              return upload.exceptionallyCompose(
+                  e -> CompletableFuture.failedFuture(naming(file, e)));
+            })
             .thenAccept(pending -> id.complete(pending.id()))
             .exceptionally(why -> fail(id, why));
     return id;
@@ -139,22 +137,21 @@ record GrpcPictures(GrpcParleyClient client, String user) implements Pictures {
         client
             // A conversion that has failed on a full disk stays failed.
             .call(ParleyGrpc.getGetPictureMethod(), request(id), Repeat.UNLESS_FULL, found -> found)
-            .thenCompose(
-                found -> {
-                  Clip clip = found.getClip();
-                  if (!found.hasClip() || clip.getState() == Clip.State.READY) {
-                    ready.complete(Messages.picture(found));
-                    return CompletableFuture.<Void>completedFuture(null);
-                  }
-                  Conversion state =
-                      new Conversion(clip.getState() != Clip.State.WAITING, clip.getAhead());
-                  // The client's own timers end with it, and would leave the result open.
-                  return client
-                      .inBackground(Executors.callable(() -> states.accept(state)))
-                      .thenRunAsync(
-                          () -> poll(id, states, ready),
-                          CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS));
-                })
+            .thenCompose(found -> {
+              Clip clip = found.getClip();
+              if (!found.hasClip() || clip.getState() == Clip.State.READY) {
+                ready.complete(Messages.picture(found));
+                return CompletableFuture.<Void>completedFuture(null);
+              }
+              Conversion state =
+                  new Conversion(clip.getState() != Clip.State.WAITING, clip.getAhead());
+              // The client's own timers end with it, and would leave the result open.
+              return client
+                  .inBackground(Executors.callable(() -> states.accept(state)))
+                  .thenRunAsync(
+                      () -> poll(id, states, ready),
+                      CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS));
+            })
             .exceptionally(why -> fail(ready, why));
   }
 

@@ -84,15 +84,14 @@ record GrpcRetention(GrpcParleyClient client) implements Retention {
   private static Page<PendingDeletion> decodePage(ListPendingDeletionsResponse page) {
     return new Page<>(
         page.getDeletionsList().stream()
-            .map(
-                one ->
-                    new PendingDeletion(
-                        one.getName(),
-                        one.getGroup(),
-                        one.getBy(),
-                        one.getPendingMinutes(),
-                        one.getErasing(),
-                        page.getSuspensionValue() != 0))
+            .map(one ->
+                new PendingDeletion(
+                    one.getName(),
+                    one.getGroup(),
+                    one.getBy(),
+                    one.getPendingMinutes(),
+                    one.getErasing(),
+                    page.getSuspensionValue() != 0))
             .toList(),
         Optional.of(page.getNextPageToken()).filter(token -> !token.isEmpty()));
   }

@@ -279,13 +279,12 @@ final class Messages {
   /** Copies each field that the other kind of message has, too. Only the names must be equal. */
   static <B extends Message.Builder> B copy(MessageOrBuilder from, B to) {
     from.getAllFields()
-        .forEach(
-            (field, value) -> {
-              FieldDescriptor namesake = to.getDescriptorForType().findFieldByName(field.getName());
-              if (namesake != null) {
-                to.setField(namesake, value);
-              }
-            });
+        .forEach((field, value) -> {
+          FieldDescriptor namesake = to.getDescriptorForType().findFieldByName(field.getName());
+          if (namesake != null) {
+            to.setField(namesake, value);
+          }
+        });
     return to;
   }
 
@@ -309,10 +308,8 @@ final class Messages {
         Optional.of(picture)
             .filter(parley.proto.v1.Picture::hasClip)
             .map(parley.proto.v1.Picture::getClip)
-            .map(
-                clip ->
-                    new Picture.Clip(
-                        clip.getSoundOnly(), clip.getDurationMs(), clip.getSizeBytes())));
+            .map(clip ->
+                new Picture.Clip(clip.getSoundOnly(), clip.getDurationMs(), clip.getSizeBytes())));
   }
 
   static parley.proto.v1.Reaction reaction(Reaction reaction) {

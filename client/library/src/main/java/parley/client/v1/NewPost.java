@@ -99,13 +99,12 @@ public final class NewPost {
    * @param multiple whether a voter may choose several options
    */
   public NewPost withPoll(List<String> options, Duration duration, boolean multiple) {
-    return with(
-        post ->
-            post.setPoll(
-                NewPoll.newBuilder()
-                    .addAllOptions(options)
-                    .setMultiple(multiple)
-                    .setDurationSeconds(Ints.saturatedCast(duration.toSeconds()))));
+    return with(post ->
+        post.setPoll(
+            NewPoll.newBuilder()
+                .addAllOptions(options)
+                .setMultiple(multiple)
+                .setDurationSeconds(Ints.saturatedCast(duration.toSeconds()))));
   }
 
   public String text() {

@@ -68,19 +68,18 @@ final class OwnFrontends {
           listener.onClose(status, trailers);
           return;
         }
-        find(
-            own -> {
-              if (own.isEmpty() || own.contains(used)) {
-                listener.onClose(status, trailers);
-              } else {
-                listener.onClose(
-                    Status.UNAVAILABLE
-                        .withDescription(status.getDescription())
-                        .withCause(status.getCause()),
-                    new Metadata());
-                move.accept(own);
-              }
-            });
+        find(own -> {
+          if (own.isEmpty() || own.contains(used)) {
+            listener.onClose(status, trailers);
+          } else {
+            listener.onClose(
+                Status.UNAVAILABLE
+                    .withDescription(status.getDescription())
+                    .withCause(status.getCause()),
+                new Metadata());
+            move.accept(own);
+          }
+        });
       }
     };
   }

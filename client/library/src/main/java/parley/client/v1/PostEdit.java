@@ -25,11 +25,10 @@ record PostEdit(GrpcParleyClient client, UpdatePostRequest request) {
     version.ifPresent(edit::setReplaces);
     CompletableFuture<PostDetails> sent =
         client.call(ParleyGrpc.getUpdatePostMethod(), edit.build(), Messages.Received::new);
-    return sent.exceptionallyCompose(
-        failure ->
-            ParleyException.Kind.REFUSED.isOf(failure)
-                ? version().thenCompose(newest -> newest.equals(version) ? sent : replace(newest))
-                : sent);
+    return sent.exceptionallyCompose(failure ->
+        ParleyException.Kind.REFUSED.isOf(failure)
+            ? version().thenCompose(newest -> newest.equals(version) ? sent : replace(newest))
+            : sent);
   }
 
   /** Reads the post's version; empty if there is no such post, which the edit then reports. */

@@ -87,11 +87,10 @@ final class RetryRules {
           : Optional.of(failure(Kind.REFUSED, failure));
     }
     return permanent(failure)
-        .or(
-            () ->
-                repeat == Repeat.NEVER && !PlaintextGuard.hasWithheld(status)
-                    ? Optional.of(unclear(words(status), failure))
-                    : Optional.empty());
+        .or(() ->
+            repeat == Repeat.NEVER && !PlaintextGuard.hasWithheld(status)
+                ? Optional.of(unclear(words(status), failure))
+                : Optional.empty());
   }
 
   /** Returns the failure of a call that was sent, is not answered, and must not be repeated. */

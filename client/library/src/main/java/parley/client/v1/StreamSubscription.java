@@ -102,11 +102,10 @@ final class StreamSubscription extends ResumableCall implements Subscription {
   @Override
   void fail(ParleyException why) {
     closed = true;
-    finish(
-        () -> {
-          ended.completeExceptionally(why);
-          started.completeExceptionally(why);
-        });
+    finish(() -> {
+      ended.completeExceptionally(why);
+      started.completeExceptionally(why);
+    });
   }
 
   private void finish(Runnable tell) {

@@ -74,18 +74,12 @@ class FrontendRaceTest {
   }
 
   private void search(FrontendRace.Timing timing, boolean oneInUse, FrontendProxy... among) {
-    loop.execute(
-        () -> {
-          frontendRace =
-              new FrontendRace(
-                  loop,
-                  addresses(among),
-                  oneInUse,
-                  timing,
-                  ClientOptions.DEFAULT.trust(),
-                  listener);
-          frontendRace.begin();
-        });
+    loop.execute(() -> {
+      frontendRace =
+          new FrontendRace(
+              loop, addresses(among), oneInUse, timing, ClientOptions.DEFAULT.trust(), listener);
+      frontendRace.begin();
+    });
   }
 
   private void searchWithTime(FrontendProxy... among) {

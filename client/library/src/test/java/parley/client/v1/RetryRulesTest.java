@@ -74,12 +74,11 @@ class RetryRulesTest {
   @Test
   void onlyUnaryReadsDeclareNoSideEffects() {
     assertThat(ParleyGrpc.getServiceDescriptor().getMethods())
-        .allSatisfy(
-            method ->
-                assertThat(method.isSafe())
-                    .as(method.getBareMethodName())
-                    .isEqualTo(
-                        method.getBareMethodName().matches("(Get|BatchGet|List|Search)[A-Z].*")));
+        .allSatisfy(method ->
+            assertThat(method.isSafe())
+                .as(method.getBareMethodName())
+                .isEqualTo(
+                    method.getBareMethodName().matches("(Get|BatchGet|List|Search)[A-Z].*")));
   }
 
   @Test

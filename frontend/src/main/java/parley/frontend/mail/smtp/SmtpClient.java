@@ -228,11 +228,10 @@ public final class SmtpClient implements MailTransport {
       watchdog =
           timer
               .orTimeout(ms, TimeUnit.MILLISECONDS)
-              .exceptionally(
-                  timeout -> {
-                    onTimeout.run();
-                    return null;
-                  });
+              .exceptionally(timeout -> {
+                onTimeout.run();
+                return null;
+              });
     }
 
     boolean hasPassed() {

@@ -98,11 +98,10 @@ record AddressedText(List<String> first, List<String> further, String text) {
   private static Function<String, Optional<String>> among(AppRequest request, List<String> users) {
     return written ->
         local(request, written)
-            .flatMap(
-                name ->
-                    users.contains(name)
-                        ? Optional.of(name)
-                        : users.stream().filter(name::equalsIgnoreCase).findFirst());
+            .flatMap(name ->
+                users.contains(name)
+                    ? Optional.of(name)
+                    : users.stream().filter(name::equalsIgnoreCase).findFirst());
   }
 
   /**

@@ -76,12 +76,11 @@ final class ContextEndpoint {
   /** A thread that cannot fit into one context is cut early, because few readers want it all. */
   private static CompletionStage<ContextPart> thread(AppRequest request) {
     return page(request, request.id(), "", REPLIES_PER_PART)
-        .thenCompose(
-            first -> {
-              Post post = first.getPost();
-              int room = post.getReplyCount() > REPLIES_MAX ? REPLIES_PER_PART : REPLIES_MAX;
-              return threadPart(request, post, first, room, PARTS_MAX);
-            });
+        .thenCompose(first -> {
+          Post post = first.getPost();
+          int room = post.getReplyCount() > REPLIES_MAX ? REPLIES_PER_PART : REPLIES_MAX;
+          return threadPart(request, post, first, room, PARTS_MAX);
+        });
   }
 
   /**
@@ -104,17 +103,16 @@ final class ContextEndpoint {
         .namingAsync(
             Stream.of(page.getAncestorsList(), page.getRepliesList()).flatMap(Entities::names),
             page.getUsersList())
-        .thenApply(
-            entities -> {
-              List<JsonText> replies = new ArrayList<>(entities.statuses(repliesAcrossGaps(page)));
-              if (isLast && !token.isEmpty()) {
-                replies.add(new MoreReplies(post.getIndex(), token).status(request, post));
-              }
-              return new ContextPart(
-                  entities.statuses(page.getAncestorsList()),
-                  replies,
-                  isLast ? Optional.empty() : Optional.of(next));
-            });
+        .thenApply(entities -> {
+          List<JsonText> replies = new ArrayList<>(entities.statuses(repliesAcrossGaps(page)));
+          if (isLast && !token.isEmpty()) {
+            replies.add(new MoreReplies(post.getIndex(), token).status(request, post));
+          }
+          return new ContextPart(
+              entities.statuses(page.getAncestorsList()),
+              replies,
+              isLast ? Optional.empty() : Optional.of(next));
+        });
   }
 
   /** Reads the replies after a cut. Those whose parent is missing answer the opened status. */
@@ -122,10 +120,9 @@ final class ContextEndpoint {
     Post post = request.read().post(opened.post());
     List<JsonText> replies =
         request
-            .await(
-                () ->
-                    page(request, post.getIndex(), opened.pageToken(), REPLIES_PER_PART)
-                        .thenCompose(page -> threadPart(request, post, page, REPLIES_PER_PART, 1)))
+            .await(() ->
+                page(request, post.getIndex(), opened.pageToken(), REPLIES_PER_PART)
+                    .thenCompose(page -> threadPart(request, post, page, REPLIES_PER_PART, 1)))
             .descendants();
     Set<JsonElement> ids = new HashSet<>();
     List<JsonText> attached = new ArrayList<>();
@@ -153,11 +150,10 @@ final class ContextEndpoint {
       remainingAbove.put(gap.getIndex(), remaining.applyAsLong(gap.getReplyTo()));
     }
     return page.getRepliesList().stream()
-        .map(
-            reply ->
-                remainingAbove.containsKey(reply.getReplyTo())
-                    ? reply.toBuilder().setReplyTo(remainingAbove.get(reply.getReplyTo())).build()
-                    : reply)
+        .map(reply ->
+            remainingAbove.containsKey(reply.getReplyTo())
+                ? reply.toBuilder().setReplyTo(remainingAbove.get(reply.getReplyTo())).build()
+                : reply)
         .toList();
   }
 
@@ -222,14 +218,13 @@ final class ContextEndpoint {
         .read()
         .namingAsync(
             Stream.concat(earlier.stream(), later.stream()).flatMap(MessageEntities::names))
-        .thenApply(
-            entities ->
-                new ContextPart(
-                    entities.messages().statuses(earlier),
-                    entities.messages().statuses(later),
-                    isLast
-                        ? Optional.empty()
-                        : Optional.of(() -> messages(request, asked, newest, left))));
+        .thenApply(entities ->
+            new ContextPart(
+                entities.messages().statuses(earlier),
+                entities.messages().statuses(later),
+                isLast
+                    ? Optional.empty()
+                    : Optional.of(() -> messages(request, asked, newest, left))));
   }
 
   /** Phanpy hides a later status unless it answers the asked one, or another later one. */

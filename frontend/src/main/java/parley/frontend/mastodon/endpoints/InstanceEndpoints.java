@@ -213,11 +213,10 @@ final class InstanceEndpoints {
         Stream.of(Locale.getISOLanguages())
             .map(Locale::forLanguageTag)
             .distinct() // former codes such as "iw" stand for the current ones
-            .map(
-                language ->
-                    object(
-                        "code", language.toLanguageTag(),
-                        "name", language.getDisplayLanguage(Locale.ENGLISH)))
+            .map(language ->
+                object(
+                    "code", language.toLanguageTag(),
+                    "name", language.getDisplayLanguage(Locale.ENGLISH)))
             .toList();
     return Response.json(Json.array(languages));
   }

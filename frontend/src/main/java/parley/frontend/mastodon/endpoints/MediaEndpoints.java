@@ -53,9 +53,8 @@ final class MediaEndpoints {
 
   private static Picture file(Map<String, Picture> uploaded) {
     return Optional.ofNullable(uploaded.get(FILE))
-        .orElseThrow(
-            () ->
-                AppErrors.impossible("send the picture as multipart/form-data, in the field file"));
+        .orElseThrow(() ->
+            AppErrors.impossible("send the picture as multipart/form-data, in the field file"));
   }
 
   static Response one(AppRequest request) {

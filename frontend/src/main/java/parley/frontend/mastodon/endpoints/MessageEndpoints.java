@@ -75,11 +75,10 @@ final class MessageEndpoints {
     }
     return AppErrors.unless(
             AppErrors.NOT_READABLE, () -> list(request, index, PageLinks.only(index), 1))
-        .flatMap(
-            page ->
-                texts(page)
-                    .findFirst()
-                    .map(text -> new Found(text, page.getTalk(), page.getHiddenPeople())));
+        .flatMap(page ->
+            texts(page)
+                .findFirst()
+                .map(text -> new Found(text, page.getTalk(), page.getHiddenPeople())));
   }
 
   /**

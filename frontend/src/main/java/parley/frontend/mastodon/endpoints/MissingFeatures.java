@@ -118,13 +118,12 @@ final class MissingFeatures {
             return empty;
           });
     }
-    CHANGES.forEach(
-        (path, why) ->
-            routes.addImmediate(
-                "POST " + path,
-                request -> {
-                  throw AppErrors.impossible(why);
-                }));
+    CHANGES.forEach((path, why) ->
+        routes.addImmediate(
+            "POST " + path,
+            request -> {
+              throw AppErrors.impossible(why);
+            }));
     OPPOSITES.forEach((path, answer) -> routes.add("POST " + path, answer));
     routes.addImmediate(
         "GET /api/v1/instance/translation_languages", request -> Response.json(Json.object()));
@@ -162,11 +161,10 @@ final class MissingFeatures {
   }
 
   private static void refuse(Map<String, Text> settings, Predicate<String> isWanted) {
-    settings.forEach(
-        (setting, why) -> {
-          if (isWanted.test(setting)) {
-            throw AppErrors.impossible(why);
-          }
-        });
+    settings.forEach((setting, why) -> {
+      if (isWanted.test(setting)) {
+        throw AppErrors.impossible(why);
+      }
+    });
   }
 }

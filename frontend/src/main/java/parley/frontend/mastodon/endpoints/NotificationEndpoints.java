@@ -36,17 +36,14 @@ final class NotificationEndpoints {
     PageLinks links = PageLinks.of(request, NotificationLookup.PAGE_MAX);
     var asked = NotificationLookup.question(request, kinds(request)).setRange(links.range());
     return NotificationLookup.readAsync(request, asked.setPageSize(links.limit()).build())
-        .thenCompose(
-            page ->
-                NotificationLookup.entitiesAsync(
-                        request, page.getNotificationsList(), page.getUsersList())
-                    .thenApply(
-                        found ->
-                            links.answer(
-                                Lists.transform(
-                                    page.getNotificationsList(), Notification::getIndex),
-                                found.list(),
-                                !page.getNextPageToken().isEmpty())));
+        .thenCompose(page ->
+            NotificationLookup.entitiesAsync(
+                    request, page.getNotificationsList(), page.getUsersList())
+                .thenApply(found ->
+                    links.answer(
+                        Lists.transform(page.getNotificationsList(), Notification::getIndex),
+                        found.list(),
+                        !page.getNextPageToken().isEmpty())));
   }
 
   static Response one(AppRequest request) {

@@ -224,11 +224,10 @@ final class OAuthEndpoints {
     return Client.of(request)
         .app()
         .map(app -> token(app.id(), Scopes.known(scope(request))))
-        .orElseGet(
-            () ->
-                refuse("invalid_client", "this is not the client_secret of this client_id")
-                    .withStatus(401)
-                    .with("www-authenticate", "Basic realm=\"Parley\""));
+        .orElseGet(() ->
+            refuse("invalid_client", "this is not the client_secret of this client_id")
+                .withStatus(401)
+                .with("www-authenticate", "Basic realm=\"Parley\""));
   }
 
   /** Tells an app whose token it has: its own, or a user's. */

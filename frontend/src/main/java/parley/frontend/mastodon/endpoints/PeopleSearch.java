@@ -60,11 +60,10 @@ final class PeopleSearch {
     }
     AccountEntities accounts = request.entities().accounts();
     return pageLinks.results(request.form().flag("following") ? followed() : similar()).stream()
-        .map(
-            found ->
-                groupsById.containsKey(found.getId())
-                    ? accounts.groupAccount(groupsById.get(found.getId()))
-                    : accounts.account(found))
+        .map(found ->
+            groupsById.containsKey(found.getId())
+                ? accounts.groupAccount(groupsById.get(found.getId()))
+                : accounts.account(found))
         .toList();
   }
 

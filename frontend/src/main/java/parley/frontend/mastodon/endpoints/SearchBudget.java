@@ -78,11 +78,10 @@ final class SearchBudget {
 
   /** Returns empty at the timeout. The call is then cancelled when the request ends. */
   private <Q, R> Optional<R> call(MethodDescriptor<Q, R> method, Q question) {
-    return request.await(
-        () ->
-            request
-                .callAsync(method, question)
-                .thenApply(Optional::of)
-                .applyToEither(timeout.thenApply(over -> Optional.<R>empty()), first -> first));
+    return request.await(() ->
+        request
+            .callAsync(method, question)
+            .thenApply(Optional::of)
+            .applyToEither(timeout.thenApply(over -> Optional.<R>empty()), first -> first));
   }
 }

@@ -85,13 +85,12 @@ final class StatusEndpoints {
     // If there is no post, GetPost says why.
     return request.read().findStatuses(List.of(request.id())).stream()
         .findFirst()
-        .orElseGet(
-            () ->
-                MessageEndpoints.orMessage(
-                    request,
-                    request.id(),
-                    () -> status(request, request.read().post(request.id())),
-                    found -> MessageEndpoints.status(request, found.message())));
+        .orElseGet(() ->
+            MessageEndpoints.orMessage(
+                request,
+                request.id(),
+                () -> status(request, request.read().post(request.id())),
+                found -> MessageEndpoints.status(request, found.message())));
   }
 
   /**

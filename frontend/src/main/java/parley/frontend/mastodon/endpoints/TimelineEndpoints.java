@@ -82,13 +82,12 @@ final class TimelineEndpoints {
                 .setWithOwn(true)
                 .setWithUsers(true)
                 .build())
-        .thenCompose(
-            found ->
-                render(
-                    pageLinks,
-                    found.getPostsList(),
-                    found.getUsersList(),
-                    !found.getNextPageToken().isEmpty()));
+        .thenCompose(found ->
+            render(
+                pageLinks,
+                found.getPostsList(),
+                found.getUsersList(),
+                !found.getNextPageToken().isEmpty()));
   }
 
   static CompletionStage<Response> publicTimeline(AppRequest request) {
@@ -115,22 +114,20 @@ final class TimelineEndpoints {
     long id = request.id();
     if (!request.form().flag("pinned") && request.form().value("tagged").isEmpty()) {
       return ofAuthor(pageLinks, id, request.form().flag("only_media"))
-          .exceptionallyCompose(
-              why ->
-                  AppErrors.hasCode(why, Status.Code.NOT_FOUND)
-                      ? ofGroupAccount(pageLinks, id)
-                      : CompletableFuture.failedStage(why));
+          .exceptionallyCompose(why ->
+              AppErrors.hasCode(why, Status.Code.NOT_FOUND)
+                  ? ofGroupAccount(pageLinks, id)
+                  : CompletableFuture.failedStage(why));
     }
     // Reading only the name takes one call to a replica less than reading the account.
     return request
         .callAsync(
             ParleyGrpc.getBatchGetUsersMethod(),
             BatchGetUsersRequest.newBuilder().addIds(id).build())
-        .thenCompose(
-            found ->
-                found.getUsersCount() > 0
-                    ? pinnedOrTagged(pageLinks, found.getUsers(0).getName())
-                    : ofGroupAccount(pageLinks, id));
+        .thenCompose(found ->
+            found.getUsersCount() > 0
+                ? pinnedOrTagged(pageLinks, found.getUsers(0).getName())
+                : ofGroupAccount(pageLinks, id));
   }
 
   private static CompletionStage<Response> ofGroupAccount(PageLinks pageLinks, long id) {
@@ -139,15 +136,14 @@ final class TimelineEndpoints {
         .groups()
         .withIdAsync(id)
         .thenApply(found -> found.orElseThrow(() -> AppErrors.notFound("no user has the id " + id)))
-        .thenCompose(
-            group -> {
-              if (!AccountEntities.isMember(group)) {
-                return EMPTY;
-              }
-              return pageLinks.request().form().flag("pinned")
-                  ? pinned(pageLinks, group.getName())
-                  : ofGroup(pageLinks, group);
-            });
+        .thenCompose(group -> {
+          if (!AccountEntities.isMember(group)) {
+            return EMPTY;
+          }
+          return pageLinks.request().form().flag("pinned")
+              ? pinned(pageLinks, group.getName())
+              : ofGroup(pageLinks, group);
+        });
   }
 
   /** Answers with all pins at once. They are not ordered by id, so any other page is empty. */
@@ -283,38 +279,35 @@ final class TimelineEndpoints {
     boolean hasReplies = !request.form().flag("exclude_replies");
     return request
         .callAsync(method, question)
-        .thenCompose(
-            found -> {
-              List<Post> all = posts.apply(found);
-              List<Post> wanted =
-                  all.stream()
-                      .filter(post -> !isAlbum || post.getPicturesCount() > 0)
-                      .filter(post -> hasReplies || !answersAnother(post))
-                      .toList();
-              String next = ForwardPage.nextToken(found);
-              boolean isOldest = pageLinks.range().getOldest();
-              if (wanted.isEmpty() && (isOldest ? !all.isEmpty() : !next.isEmpty())) {
-                if (pagesLeft == 0) {
-                  throw noMatch(all, isOldest);
-                }
-                Q following =
-                    ForwardPage.forPage(
-                        isOldest ? after(question, pageLinks.range(), all.get(0)) : question,
-                        FURTHER_PAGE_SIZE,
-                        next);
-                return page(pageLinks, method, following, posts, users, pagesLeft - 1);
-              }
-              // Pins come on the first page, whatever the limit is.
-              int excess =
-                  pagesLeft == FURTHER_PAGES_MAX
-                      ? 0
-                      : Math.max(0, wanted.size() - pageLinks.limit());
-              List<Post> nearest =
-                  isOldest
-                      ? wanted.subList(excess, wanted.size())
-                      : wanted.subList(0, wanted.size() - excess);
-              return render(pageLinks, nearest, users.apply(found), excess > 0 || !next.isEmpty());
-            });
+        .thenCompose(found -> {
+          List<Post> all = posts.apply(found);
+          List<Post> wanted =
+              all.stream()
+                  .filter(post -> !isAlbum || post.getPicturesCount() > 0)
+                  .filter(post -> hasReplies || !answersAnother(post))
+                  .toList();
+          String next = ForwardPage.nextToken(found);
+          boolean isOldest = pageLinks.range().getOldest();
+          if (wanted.isEmpty() && (isOldest ? !all.isEmpty() : !next.isEmpty())) {
+            if (pagesLeft == 0) {
+              throw noMatch(all, isOldest);
+            }
+            Q following =
+                ForwardPage.forPage(
+                    isOldest ? after(question, pageLinks.range(), all.get(0)) : question,
+                    FURTHER_PAGE_SIZE,
+                    next);
+            return page(pageLinks, method, following, posts, users, pagesLeft - 1);
+          }
+          // Pins come on the first page, whatever the limit is.
+          int excess =
+              pagesLeft == FURTHER_PAGES_MAX ? 0 : Math.max(0, wanted.size() - pageLinks.limit());
+          List<Post> nearest =
+              isOldest
+                  ? wanted.subList(excess, wanted.size())
+                  : wanted.subList(0, wanted.size() - excess);
+          return render(pageLinks, nearest, users.apply(found), excess > 0 || !next.isEmpty());
+        });
   }
 
   /** Continues a request for the oldest posts, which has no page token. */
@@ -354,9 +347,7 @@ final class TimelineEndpoints {
         users.isEmpty()
             ? request.read().namingAsync(Entities.names(posts))
             : CompletableFuture.completedStage(request.entities(users));
-    return named.thenApply(
-        entities ->
-            pageLinks.answer(
-                Lists.transform(posts, Entities::index), entities.statuses(posts), more));
+    return named.thenApply(entities ->
+        pageLinks.answer(Lists.transform(posts, Entities::index), entities.statuses(posts), more));
   }
 }

@@ -107,15 +107,14 @@ public record AccountEntities(String origin, StatusRenderer renderer) {
   /** Returns the Fields. None is verified, because hosts never fetch a member's link. */
   private static List<JsonObject> profileFields(User user, UnaryOperator<String> format) {
     return user.getFieldsList().stream()
-        .map(
-            field ->
-                object(
-                    "name",
-                    field.getName(),
-                    "value",
-                    format.apply(field.getValue()),
-                    "verified_at",
-                    null))
+        .map(field ->
+            object(
+                "name",
+                field.getName(),
+                "value",
+                format.apply(field.getValue()),
+                "verified_at",
+                null))
         .toList();
   }
 

@@ -63,15 +63,14 @@ public final class Json {
 
   /** Writes the same {@link #object} in UTF-8, without a tree. */
   static byte[] bytes(Object... fields) {
-    return JsonBytes.of(
-        json -> {
-          json.beginObject();
-          for (int i = 0; i < fields.length; i += 2) {
-            json.name((String) fields[i]);
-            write(fields[i + 1], json);
-          }
-          json.endObject();
-        });
+    return JsonBytes.of(json -> {
+      json.beginObject();
+      for (int i = 0; i < fields.length; i += 2) {
+        json.name((String) fields[i]);
+        write(fields[i + 1], json);
+      }
+      json.endObject();
+    });
   }
 
   private static void write(Object value, JsonWriter json) throws IOException {

@@ -63,10 +63,9 @@ public record NotificationEntities(
   /** Returns the notifications that have an entity. */
   public List<Notification> known() {
     return all.stream()
-        .filter(
-            each ->
-                each.getKind() == Notification.Kind.REPORTED
-                    || entities.users().containsKey(each.getUser()))
+        .filter(each ->
+            each.getKind() == Notification.Kind.REPORTED
+                || entities.users().containsKey(each.getUser()))
         .filter(each -> !each.hasPost() || entities.isKnown(each.getPost()))
         .toList();
   }
@@ -134,11 +133,10 @@ public record NotificationEntities(
           "sample_account_ids", Json.array(Lists.transform(sample, user -> id(user.getId()))));
       long statusId = one.hasPost() ? one.getPost().getIndex() : one.getMessage().getIndex();
       status(one)
-          .ifPresent(
-              status -> {
-                statuses.put(statusId, status);
-                group.addProperty("status_id", id(statusId));
-              });
+          .ifPresent(status -> {
+            statuses.put(statusId, status);
+            group.addProperty("status_id", id(statusId));
+          });
       report(one).ifPresent(report -> group.add("report", report));
       groups.add(group);
     }

@@ -30,8 +30,7 @@ public final class AnnouncementLookup {
     return request
         .read()
         .namingAsync(Entities.names(posts))
-        .thenApply(
-            entities ->
-                AnnouncementEntities.announcements(entities, posts, all.getDismissedList()));
+        .thenApply(entities ->
+            AnnouncementEntities.announcements(entities, posts, all.getDismissedList()));
   }
 }

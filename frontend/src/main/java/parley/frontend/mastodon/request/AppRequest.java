@@ -151,10 +151,9 @@ public record AppRequest(
   /** Starts an asynchronous step on the connection's thread, and blocks until it ends. */
   public <T> T await(Supplier<CompletionStage<T>> step) {
     return waiter
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    http.path() + " has no thread that may block: use Routes.add"))
+        .orElseThrow(() ->
+            new IllegalStateException(
+                http.path() + " has no thread that may block: use Routes.add"))
         .await(step);
   }
 

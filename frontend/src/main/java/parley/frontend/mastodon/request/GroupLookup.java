@@ -38,11 +38,10 @@ public record GroupLookup(AppRequest request) {
 
   public Optional<Group> named(String name) {
     return request.mayBeName(name)
-        ? request.await(
-            () ->
-                find(
-                    ParleyGrpc.getGetGroupMethod(),
-                    GetGroupRequest.newBuilder().setGroup(name).build()))
+        ? request.await(() ->
+            find(
+                ParleyGrpc.getGetGroupMethod(),
+                GetGroupRequest.newBuilder().setGroup(name).build()))
         : Optional.empty();
   }
 
@@ -59,11 +58,10 @@ public record GroupLookup(AppRequest request) {
     request.self();
     return CompletableFuture.completedStage(id.substring(LIST_PREFIX.length()))
         .thenCompose(number -> withIdAsync(Form.id(number)))
-        .thenApply(
-            found ->
-                found
-                    .filter(AccountEntities::isMember)
-                    .orElseThrow(() -> AppErrors.notFound("you have no list " + id)));
+        .thenApply(found ->
+            found
+                .filter(AccountEntities::isMember)
+                .orElseThrow(() -> AppErrors.notFound("you have no list " + id)));
   }
 
   /** Reads the groups that the app's user is in, or has asked to join. All fit on one page. */
@@ -143,10 +141,9 @@ public record GroupLookup(AppRequest request) {
     return request
         .callAsync(method, question)
         .thenApply(Optional::of)
-        .exceptionallyCompose(
-            why ->
-                AppErrors.NOT_READABLE.contains(Status.fromThrowable(why).getCode())
-                    ? CompletableFuture.completedStage(Optional.empty())
-                    : CompletableFuture.failedStage(why));
+        .exceptionallyCompose(why ->
+            AppErrors.NOT_READABLE.contains(Status.fromThrowable(why).getCode())
+                ? CompletableFuture.completedStage(Optional.empty())
+                : CompletableFuture.failedStage(why));
   }
 }

@@ -54,19 +54,17 @@ public final class NotificationLookup {
     if (question.getKindsCount() == 0) {
       return CompletableFuture.completedStage(ListNotificationsResponse.getDefaultInstance());
     }
-    return withMessagesIfAllowed(
-            allowed ->
-                request.callAsync(
-                    ParleyGrpc.getListNotificationsMethod(),
-                    allowed ? question : question.toBuilder().clearWithMessages().build()))
-        .thenCompose(
-            page ->
-                page.getNotificationsCount() > 0 || page.getNextPageToken().isEmpty()
-                    ? CompletableFuture.completedStage(page)
-                    : readAsync(
-                        request,
-                        ForwardPage.forPage(
-                            question, question.getPageSize(), page.getNextPageToken())));
+    return withMessagesIfAllowed(allowed ->
+            request.callAsync(
+                ParleyGrpc.getListNotificationsMethod(),
+                allowed ? question : question.toBuilder().clearWithMessages().build()))
+        .thenCompose(page ->
+            page.getNotificationsCount() > 0 || page.getNextPageToken().isEmpty()
+                ? CompletableFuture.completedStage(page)
+                : readAsync(
+                    request,
+                    ForwardPage.forPage(
+                        question, question.getPageSize(), page.getNextPageToken())));
   }
 
   /** Begins a request for some kinds of the user's notifications. */
@@ -138,11 +136,10 @@ public final class NotificationLookup {
       Function<Boolean, CompletionStage<T>> question) {
     return question
         .apply(true)
-        .exceptionallyCompose(
-            why ->
-                Status.fromThrowable(why).getCode() == Status.Code.FAILED_PRECONDITION
-                    ? question.apply(false)
-                    : CompletableFuture.failedStage(why));
+        .exceptionallyCompose(why ->
+            Status.fromThrowable(why).getCode() == Status.Code.FAILED_PRECONDITION
+                ? question.apply(false)
+                : CompletableFuture.failedStage(why));
   }
 
   /** Reads the newest open reports, by index. For administrators. */

@@ -101,12 +101,11 @@ public final class Routes {
         request ->
             uploadAsync(request, fields, true)
                 .<Handler>thenApply(pictures -> own -> handler.apply(own, pictures))
-                .exceptionally(
-                    why ->
-                        own -> {
-                          despiteRefusal.accept(own);
-                          return ErrorResponses.of(own, why, clusterMs.getAsLong());
-                        })
+                .exceptionally(why ->
+                    own -> {
+                      despiteRefusal.accept(own);
+                      return ErrorResponses.of(own, why, clusterMs.getAsLong());
+                    })
                 .thenCompose(next -> run(pools.writes(), request, next));
     router.addStreamed(route, "multipart/form-data", serve(route, upload));
   }

@@ -47,17 +47,16 @@ final class AnnouncementStream {
     }
     long edited = event.getEdited().getIndex();
     return AnnouncementLookup.readAsync(request)
-        .thenCompose(
-            current -> {
-              Map<Long, String> before = authors;
-              remember(current);
-              Sets.difference(before.keySet(), authors.keySet())
-                  .forEach(index -> send.accept("announcement.delete", new JsonPrimitive(index)));
-              return AnnouncementLookup.entitiesAsync(
-                  request,
-                  current,
-                  post -> post.getIndex() == edited || !before.containsKey(post.getIndex()));
-            })
+        .thenCompose(current -> {
+          Map<Long, String> before = authors;
+          remember(current);
+          Sets.difference(before.keySet(), authors.keySet())
+              .forEach(index -> send.accept("announcement.delete", new JsonPrimitive(index)));
+          return AnnouncementLookup.entitiesAsync(
+              request,
+              current,
+              post -> post.getIndex() == edited || !before.containsKey(post.getIndex()));
+        })
         .thenAccept(changed -> changed.forEach(each -> send.accept("announcement", each)));
   }
 

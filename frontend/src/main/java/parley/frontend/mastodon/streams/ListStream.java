@@ -31,29 +31,26 @@ final class ListStream {
       return request
           .groups()
           .ofListAsync(id)
-          .thenCompose(
-              group ->
-                  request.callAsync(
-                      ParleyGrpc.getListGroupPostsMethod(),
-                      newest.setGroup(group.getName()).build()))
+          .thenCompose(group ->
+              request.callAsync(
+                  ParleyGrpc.getListGroupPostsMethod(), newest.setGroup(group.getName()).build()))
           .thenAccept(page -> begin(page.getPostsList(), page.getNextPageToken()));
     }
     return request
         .callAsync(
             ParleyGrpc.getGetUserListMethod(),
             UserListRequest.newBuilder().setUser(request.self()).setId(id).build())
-        .thenCompose(
-            list ->
-                request.callAsync(
-                    ParleyGrpc.getListHomeTimelineMethod(),
-                    ListHomeTimelineRequest.newBuilder()
-                        .setUser(request.self())
-                        .setList(id)
-                        .setPageSize(EARLIER_POSTS)
-                        .setWithBoosts(true)
-                        .setFewerReplies(true)
-                        .setWithOwn(true)
-                        .build()))
+        .thenCompose(list ->
+            request.callAsync(
+                ParleyGrpc.getListHomeTimelineMethod(),
+                ListHomeTimelineRequest.newBuilder()
+                    .setUser(request.self())
+                    .setList(id)
+                    .setPageSize(EARLIER_POSTS)
+                    .setWithBoosts(true)
+                    .setFewerReplies(true)
+                    .setWithOwn(true)
+                    .build()))
         .thenAccept(page -> begin(page.getPostsList(), page.getNextPageToken()));
   }
 

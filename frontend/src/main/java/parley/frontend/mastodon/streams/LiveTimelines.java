@@ -222,12 +222,11 @@ final class LiveTimelines {
     }
     return stream
         .open(request, id)
-        .whenComplete(
-            (list, why) -> {
-              if (why != null) {
-                lists.remove(id, stream);
-              }
-            });
+        .whenComplete((list, why) -> {
+          if (why != null) {
+            lists.remove(id, stream);
+          }
+        });
   }
 
   private void tellIfRefused(Throwable why) {
@@ -316,11 +315,10 @@ final class LiveTimelines {
     }
     return CompletableFuture.allOf(
         publicStreams.entrySet().stream()
-            .map(
-                each ->
-                    each.getValue()
-                        .ifItMayHaveHad(
-                            index, () -> tell("delete", new JsonPrimitive(index), each.getKey())))
+            .map(each ->
+                each.getValue()
+                    .ifItMayHaveHad(
+                        index, () -> tell("delete", new JsonPrimitive(index), each.getKey())))
             .toArray(CompletableFuture<?>[]::new));
   }
 
@@ -367,17 +365,14 @@ final class LiveTimelines {
       return CompletableFuture.completedStage("");
     }
     return render(event.getPost())
-        .thenApply(
-            status -> {
-              for (String id : itsLists) {
-                if (status.isPresent() && lists.containsKey(id)) {
-                  client.add(text("update", status.get(), name(LIST, id)));
-                }
-              }
-              return isHome && status.isPresent()
-                  ? text("update", status.get(), List.of(HOME))
-                  : "";
-            });
+        .thenApply(status -> {
+          for (String id : itsLists) {
+            if (status.isPresent() && lists.containsKey(id)) {
+              client.add(text("update", status.get(), name(LIST, id)));
+            }
+          }
+          return isHome && status.isPresent() ? text("update", status.get(), List.of(HOME)) : "";
+        });
   }
 
   /**
@@ -392,11 +387,10 @@ final class LiveTimelines {
         .read()
         .findPostsAsync(List.of(Entities.index(post)))
         .thenApply(BatchGetPostsResponse::getPostsList)
-        .thenCompose(
-            one ->
-                one.isEmpty()
-                    ? CompletableFuture.completedStage(Optional.empty())
-                    : statuses.json(request, one.get(0)));
+        .thenCompose(one ->
+            one.isEmpty()
+                ? CompletableFuture.completedStage(Optional.empty())
+                : statuses.json(request, one.get(0)));
   }
 
   /**
@@ -415,15 +409,13 @@ final class LiveTimelines {
     return request
         .read()
         .namingAsync(MessageEntities.names(message))
-        .thenAccept(
-            entities -> {
-              tellEach(
-                  "conversation", entities.messages().conversation(talk, self), List.of(TALKS));
-              new NotificationEntities(
-                      entities, NotificationEntities.ofMessage(message, self), Map.of())
-                  .list()
-                  .forEach(each -> tellEach("notification", each, notified()));
-            });
+        .thenAccept(entities -> {
+          tellEach("conversation", entities.messages().conversation(talk, self), List.of(TALKS));
+          new NotificationEntities(
+                  entities, NotificationEntities.ofMessage(message, self), Map.of())
+              .list()
+              .forEach(each -> tellEach("notification", each, notified()));
+        });
   }
 
   /** Sends an edited post to the streams that may have brought it. */
@@ -433,12 +425,10 @@ final class LiveTimelines {
       return CompletableFuture.completedStage(null);
     }
     return render(event.getEditedPost())
-        .thenAccept(
-            found ->
-                found.ifPresent(
-                    status ->
-                        streamsWith(event.getEditedPost(), event.getFollowsAuthor())
-                            .forEach(name -> client.add(text("status.update", status, name)))));
+        .thenAccept(found ->
+            found.ifPresent(status ->
+                streamsWith(event.getEditedPost(), event.getFollowsAuthor())
+                    .forEach(name -> client.add(text("status.update", status, name)))));
   }
 
   /**
@@ -476,15 +466,14 @@ final class LiveTimelines {
   /** Reads and sends new public posts. */
   private void tellPublic() {
     if (client != null) {
-      publicStreams.forEach(
-          (name, stream) ->
-              stream.read(
-                  post -> {
-                    if (publicStreams.containsKey(name)) {
-                      tell("update", post, name);
-                    }
-                  },
-                  this::endIfBug));
+      publicStreams.forEach((name, stream) ->
+          stream.read(
+              post -> {
+                if (publicStreams.containsKey(name)) {
+                  tell("update", post, name);
+                }
+              },
+              this::endIfBug));
     }
   }
 
@@ -512,27 +501,24 @@ final class LiveTimelines {
     long newest = newestNotification;
     Range range = Range.newBuilder().setAfter(knownNotification).setBefore(newest + 1).build();
     NotificationLookup.readWithoutMessagesAsync(request, range, NOTIFICATIONS_AT_ONCE)
-        .thenCompose(
-            found ->
-                NotificationLookup.entitiesAsync(
-                    request, found.getNotificationsList(), found.getUsersList()))
+        .thenCompose(found ->
+            NotificationLookup.entitiesAsync(
+                request, found.getNotificationsList(), found.getUsersList()))
         .thenApply(NotificationEntities::list)
-        .thenAccept(
-            found -> {
-              knownNotification = newest;
-              for (int i = found.size() - 1; i >= 0; i--) {
-                tellEach("notification", found.get(i), NOTIFICATIONS);
-              }
-            })
-        .whenComplete(
-            (done, why) -> {
-              readingNotifications = false;
-              if (why == null) {
-                tellNotifications(); // further ones may have come meanwhile
-              } else {
-                endIfBug(why);
-              }
-            });
+        .thenAccept(found -> {
+          knownNotification = newest;
+          for (int i = found.size() - 1; i >= 0; i--) {
+            tellEach("notification", found.get(i), NOTIFICATIONS);
+          }
+        })
+        .whenComplete((done, why) -> {
+          readingNotifications = false;
+          if (why == null) {
+            tellNotifications(); // further ones may have come meanwhile
+          } else {
+            endIfBug(why);
+          }
+        });
   }
 
   /**

@@ -79,24 +79,21 @@ final class PublicStream {
     }
     reading =
         posts(Range.newBuilder().setAfter(Math.max(0, known)).build())
-            .thenCompose(
-                page ->
-                    request
-                        .read()
-                        .namingAsync(Entities.names(unseen(page)))
-                        .thenApply(entities -> entities.statuses(unseen(page)))
-                        .thenAccept(
-                            statuses -> {
-                              remember(page);
-                              for (int i = statuses.size() - 1; i >= 0; i--) {
-                                then.accept(statuses.get(i));
-                              }
-                            }))
-            .exceptionally(
-                why -> {
-                  onFailure.accept(why);
-                  return null;
-                })
+            .thenCompose(page ->
+                request
+                    .read()
+                    .namingAsync(Entities.names(unseen(page)))
+                    .thenApply(entities -> entities.statuses(unseen(page)))
+                    .thenAccept(statuses -> {
+                      remember(page);
+                      for (int i = statuses.size() - 1; i >= 0; i--) {
+                        then.accept(statuses.get(i));
+                      }
+                    }))
+            .exceptionally(why -> {
+              onFailure.accept(why);
+              return null;
+            })
             .toCompletableFuture();
   }
 
@@ -129,12 +126,11 @@ final class PublicStream {
    */
   CompletableFuture<?> ifItMayHaveHad(long index, Runnable then) {
     boolean isUnknown = known == UNKNOWN;
-    return reading.thenRun(
-        () -> {
-          if (isUnknown || recent.mayHave(index)) {
-            then.run();
-          }
-        });
+    return reading.thenRun(() -> {
+      if (isUnknown || recent.mayHave(index)) {
+        then.run();
+      }
+    });
   }
 
   /**

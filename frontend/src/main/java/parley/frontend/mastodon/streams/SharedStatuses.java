@@ -63,13 +63,12 @@ final class SharedStatuses {
     CompletableFuture<Optional<Rendered>> earlier = inFlight.putIfAbsent(key, own);
     if (earlier == null) {
       return render(request, post)
-          .whenComplete(
-              (rendered, failure) -> {
-                inFlight.remove(key);
-                own.complete(
-                    Optional.ofNullable(rendered)
-                        .filter(result -> isComplete(result, post) && isCommon(result, request)));
-              });
+          .whenComplete((rendered, failure) -> {
+            inFlight.remove(key);
+            own.complete(
+                Optional.ofNullable(rendered)
+                    .filter(result -> isComplete(result, post) && isCommon(result, request)));
+          });
     }
     return earlier.thenComposeAsync(
         shared -> {
@@ -87,11 +86,10 @@ final class SharedStatuses {
   private static CompletionStage<Rendered> render(AppRequest request, Post post) {
     return CompletableFuture.completedStage(List.of(post))
         .thenCompose(one -> request.read().namingAsync(Entities.names(one)))
-        .thenApply(
-            entities ->
-                new Rendered(
-                    entities.statuses(List.of(post)).stream().findFirst().map(Object::toString),
-                    entities.users().values()));
+        .thenApply(entities ->
+            new Rendered(
+                entities.statuses(List.of(post)).stream().findFirst().map(Object::toString),
+                entities.users().values()));
   }
 
   /** A user who is missing may be hidden from this reader only. */

@@ -43,12 +43,10 @@ public final class StreamRoutes {
         "GET /api/v1/streaming",
         request ->
             LiveTimelines.open(request, statuses, allNotices, request.form().value("stream")));
-    STREAM_PATHS.forEach(
-        path ->
-            routes.addLive(
-                "GET /api/v1/streaming/" + path,
-                request ->
-                    LiveTimelines.open(request, statuses, allNotices, path.replace('/', ':'))));
+    STREAM_PATHS.forEach(path ->
+        routes.addLive(
+            "GET /api/v1/streaming/" + path,
+            request -> LiveTimelines.open(request, statuses, allNotices, path.replace('/', ':'))));
     routes.addImmediate(
         "GET /api/v1/streaming/health", request -> Response.text("text/plain", "OK"));
   }

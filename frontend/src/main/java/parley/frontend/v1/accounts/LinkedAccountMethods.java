@@ -183,9 +183,8 @@ public record LinkedAccountMethods(Passwords passwords) {
     call.sync();
     PrivateAccount account =
         call.account(request.getUsername())
-            .filter(
-                found ->
-                    found.isLinked() && found.identity().sha256().equals(request.getIdentity()))
+            .filter(found ->
+                found.isLinked() && found.identity().sha256().equals(request.getIdentity()))
             .orElseThrow(() -> UNLINKED);
     String token =
         SignInMethods.giveToken(

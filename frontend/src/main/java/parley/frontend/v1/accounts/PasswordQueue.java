@@ -79,11 +79,10 @@ final class PasswordQueue {
     try {
       loop.execute(job.work().get());
     } finally {
-      loop.execute(
-          () -> {
-            idleWorkers++;
-            startJobs();
-          });
+      loop.execute(() -> {
+        idleWorkers++;
+        startJobs();
+      });
     }
   }
 }

@@ -259,22 +259,21 @@ public final class Passwords implements Worker {
   }
 
   private <T> T work(Call call, BooleanSupplier mayStart, Supplier<T> work) {
-    return call.await(
-        then -> {
-          PasswordQueue.Job job =
-              new PasswordQueue.Job(
-                  () -> call.isPending() && mayStart.getAsBoolean(),
-                  () -> {
-                    try {
-                      T result = work.get();
-                      return () -> then.accept(result);
-                    } catch (RuntimeException | StackOverflowError e) {
-                      return () -> call.onThrown(e);
-                    }
-                  });
-          if (!queue.offer(call.unary().address(), job)) {
-            call.fail(OpenCalls.TOO_MANY);
-          }
-        });
+    return call.await(then -> {
+      PasswordQueue.Job job =
+          new PasswordQueue.Job(
+              () -> call.isPending() && mayStart.getAsBoolean(),
+              () -> {
+                try {
+                  T result = work.get();
+                  return () -> then.accept(result);
+                } catch (RuntimeException | StackOverflowError e) {
+                  return () -> call.onThrown(e);
+                }
+              });
+      if (!queue.offer(call.unary().address(), job)) {
+        call.fail(OpenCalls.TOO_MANY);
+      }
+    });
   }
 }

@@ -101,13 +101,12 @@ public record AssetMethods(FrontendLoop loop, HostPictures files, PictureTransco
     CommunityView view = read(call, Asset.LOGO);
     return view.asset(Asset.LOGO)
         .map(CommunityReply.Asset::getContent)
-        .map(
-            png ->
-                Logo.newBuilder()
-                    .setPng(png)
-                    .setSize(LogoFile.side(png.asReadOnlyByteBuffer()))
-                    .setPath(logoPath(view))
-                    .build())
+        .map(png ->
+            Logo.newBuilder()
+                .setPng(png)
+                .setSize(LogoFile.side(png.asReadOnlyByteBuffer()))
+                .setPath(logoPath(view))
+                .build())
         .orElse(Logo.getDefaultInstance());
   }
 
@@ -141,21 +140,19 @@ public record AssetMethods(FrontendLoop loop, HostPictures files, PictureTransco
   }
 
   private <T> T await(Call call, CompletionStage<T> work) {
-    return call.await(
-        then ->
-            work.whenCompleteAsync(
-                (result, failure) -> {
-                  if (failure == null) {
-                    then.accept(result);
-                  } else {
-                    LOG.warn("A logo could not be prepared", failure);
-                    call.fail(
-                        new ApiError(
-                            ErrorReason.HOST_BUSY,
-                            "this host could not prepare the logo; try again"));
-                  }
-                },
-                loop));
+    return call.await(then ->
+        work.whenCompleteAsync(
+            (result, failure) -> {
+              if (failure == null) {
+                then.accept(result);
+              } else {
+                LOG.warn("A logo could not be prepared", failure);
+                call.fail(
+                    new ApiError(
+                        ErrorReason.HOST_BUSY, "this host could not prepare the logo; try again"));
+              }
+            },
+            loop));
   }
 
   /** Writes nothing if the content stays the same, so a notice keeps its date. */

@@ -207,11 +207,10 @@ public record CommunityMethods(
     NamedUser user = call.user("name", request.getName());
     Standing standing =
         Standings.read(request.getStanding())
-            .orElseThrow(
-                () ->
-                    new InvalidInput(
-                        "standing",
-                        "the standing must be MEMBER, WAITING, SUSPENDED or ADMINISTRATOR"));
+            .orElseThrow(() ->
+                new InvalidInput(
+                    "standing",
+                    "the standing must be MEMBER, WAITING, SUSPENDED or ADMINISTRATOR"));
     if (call.caller() instanceof Principal.SignedIn caller && caller.mayActAs(user.name())) {
       throw new InvalidInput(
           "name",

@@ -148,11 +148,10 @@ public final class CommunityReader {
     Stream<String> managers =
         IntStream.range(0, Command.Report.TOLD_MAX)
             .boxed()
-            .flatMap(
-                turn ->
-                    groups.stream()
-                        .flatMap(
-                            group -> group.reply().getManagersList().stream().skip(turn).limit(1)));
+            .flatMap(turn ->
+                groups.stream()
+                    .flatMap(
+                        group -> group.reply().getManagersList().stream().skip(turn).limit(1)));
     return Stream.concat(managers, others.stream())
         .distinct()
         .limit(Command.Report.TOLD_MAX)

@@ -42,12 +42,11 @@ public final class EarlierLinks {
         .map(Job::value)
         .sorted(Comparator.comparingLong(MailJob::getInvitation).reversed())
         .limit(LINKS_MAX)
-        .map(
-            job ->
-                EarlierLink.newBuilder()
-                    .setInvitation(job.getInvitation())
-                    .setLink(job.getLink())
-                    .build())
+        .map(job ->
+            EarlierLink.newBuilder()
+                .setInvitation(job.getInvitation())
+                .setLink(job.getLink())
+                .build())
         .toList();
   }
 

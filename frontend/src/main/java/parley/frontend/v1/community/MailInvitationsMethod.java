@@ -97,13 +97,11 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
               Write.of(ended.stream().map(job -> MailJobs.cancel(job.owner(), job.key())).toList()))
           .forEach(result -> result.check());
       Table<String, Job, CommunityReply.Invitation> byAddress = HashBasedTable.create();
-      working.forEach(
-          (job, invitation) ->
-              byAddress.put(MailAddress.key(job.value().getAddress()), job, invitation));
+      working.forEach((job, invitation) ->
+          byAddress.put(MailAddress.key(job.value().getAddress()), job, invitation));
       list.byGroups()
-          .forEach(
-              (groups, people) ->
-                  queue(call, addLinks(call, request, groups, people), people, byAddress));
+          .forEach((groups, people) ->
+              queue(call, addLinks(call, request, groups, people), people, byAddress));
     }
     return response.build();
   }
@@ -169,14 +167,13 @@ public record MailInvitationsMethod(InvitationMethods invitations, AddressBook a
   private static Map<String, Set<String>> invitedGroups(
       Map<Job, CommunityReply.Invitation> working) {
     Map<String, Set<String>> groups = new HashMap<>();
-    working.forEach(
-        (job, invitation) -> {
-          if (job.value().getState() != MailJob.State.FAILED) {
-            groups
-                .computeIfAbsent(MailAddress.key(job.value().getAddress()), key -> new HashSet<>())
-                .addAll(invitation.getGroupsList());
-          }
-        });
+    working.forEach((job, invitation) -> {
+      if (job.value().getState() != MailJob.State.FAILED) {
+        groups
+            .computeIfAbsent(MailAddress.key(job.value().getAddress()), key -> new HashSet<>())
+            .addAll(invitation.getGroupsList());
+      }
+    });
     return groups;
   }
 

@@ -119,20 +119,18 @@ public final class RestoreWorker implements PrimaryRole.Work, AccessListener {
 
   private void run(Runnable step) {
     isBusy = true;
-    thread.execute(
-        () -> {
-          try {
-            step.run();
-          } catch (StatusRuntimeException e) {
-            LOG.warn(
-                "The work after a restore can't use the log, and will retry: {}", e.getMessage());
-            host.loop().execute(this::askLater);
-          } catch (RuntimeException | StackOverflowError e) {
-            Bugs.report("The work after a restore", e);
-            host.loop().execute(this::askLater);
-          }
-          host.loop().execute(() -> isBusy = false);
-        });
+    thread.execute(() -> {
+      try {
+        step.run();
+      } catch (StatusRuntimeException e) {
+        LOG.warn("The work after a restore can't use the log, and will retry: {}", e.getMessage());
+        host.loop().execute(this::askLater);
+      } catch (RuntimeException | StackOverflowError e) {
+        Bugs.report("The work after a restore", e);
+        host.loop().execute(this::askLater);
+      }
+      host.loop().execute(() -> isBusy = false);
+    });
   }
 
   /** Also ends tokens that are newer than the restore, because a revived one can create others. */

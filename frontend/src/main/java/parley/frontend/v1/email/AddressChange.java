@@ -55,27 +55,23 @@ final class AddressChange {
 
   private static void replace(EmailRecords records, UnaryOperator<StoredEmail> change) {
     Set<String> notified = new HashSet<>();
-    records.updateEmail(
-        old -> {
-          StoredEmail email = change.apply(old);
-          boolean isFirstSignOn = old.getAddress().isEmpty() && email.getFromProvider();
-          // The notices come first, so that a caller cannot avoid them by disconnecting.
-          if (!isSame(old.getAddress(), email.getAddress())
-              && !isFirstSignOn
-              && notified.add(old.getAddress())) {
-            notifyOwner(records, old.getAddress());
-          }
-          return email;
-        });
+    records.updateEmail(old -> {
+      StoredEmail email = change.apply(old);
+      boolean isFirstSignOn = old.getAddress().isEmpty() && email.getFromProvider();
+      // The notices come first, so that a caller cannot avoid them by disconnecting.
+      if (!isSame(old.getAddress(), email.getAddress())
+          && !isFirstSignOn
+          && notified.add(old.getAddress())) {
+        notifyOwner(records, old.getAddress());
+      }
+      return email;
+    });
     CommunityReader.withInvitationsAsHost(records.call(), records.user())
         .passwordLinksOf(records.user())
         .stream()
         .filter(link -> link.getBy().equals(Deed.MAIL_RESET))
-        .forEach(
-            link ->
-                records
-                    .write(new Command.RemoveLinks(link.getIndex()))
-                    .check(Outcome.NO_SUCH_POST));
+        .forEach(link ->
+            records.write(new Command.RemoveLinks(link.getIndex())).check(Outcome.NO_SUCH_POST));
   }
 
   private static void notifyOwner(EmailRecords records, String oldAddress) {

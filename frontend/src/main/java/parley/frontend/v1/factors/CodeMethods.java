@@ -79,13 +79,12 @@ public final class CodeMethods {
     OwnFactors own = OwnFactors.open(call, request.getUser());
     long step =
         Totp.stepOf(secret, Secrets.normalize(request.getCode()), call.services().time().nowMs())
-            .orElseThrow(
-                () ->
-                    new ApiError(
-                            ErrorReason.WRONG_CODE,
-                            "wrong code: enter the present code of your authenticator app, and"
-                                + " check your phone's clock")
-                        .at("code"));
+            .orElseThrow(() ->
+                new ApiError(
+                        ErrorReason.WRONG_CODE,
+                        "wrong code: enter the present code of your authenticator app, and"
+                            + " check your phone's clock")
+                    .at("code"));
     return own.add(
         now -> {
           // Setting the same secret again must not bring used codes back.

@@ -69,11 +69,10 @@ public record OwnFactors(Call call, NamedUser user) {
     return factors.account().tokens().stream()
         .filter(token -> token.digest().equals(ownToken()) && token.rights().isWhole())
         .filter(token -> nowMs - token.createdMs() < FRESH_MS)
-        .anyMatch(
-            token ->
-                token.secondFactor()
-                    || !factors.account().hasSecondFactor()
-                    || token.digest().equals(factors.stored().getFirstToken()));
+        .anyMatch(token ->
+            token.secondFactor()
+                || !factors.account().hasSecondFactor()
+                || token.digest().equals(factors.stored().getFirstToken()));
   }
 
   private ByteString ownToken() {

@@ -154,10 +154,8 @@ public record PasskeyMethods(Worker worker) {
     InputRules.checkChars("id", id, ID_CHARS_MAX);
     return factors
         .passkey(id)
-        .orElseThrow(
-            () ->
-                new ApiError(
-                        ErrorReason.PASSKEY_NOT_FOUND, "you have no passkey with the id '{}'", id)
-                    .at("id"));
+        .orElseThrow(() ->
+            new ApiError(ErrorReason.PASSKEY_NOT_FOUND, "you have no passkey with the id '{}'", id)
+                .at("id"));
   }
 }

@@ -124,15 +124,9 @@ record WebAuthn(String domain) {
 
   private static List<Map<String, Object>> descriptors(List<StoredPasskey> passkeys) {
     return passkeys.stream()
-        .map(
-            key ->
-                Map.<String, Object>of(
-                    "type",
-                    TYPE,
-                    "id",
-                    id(key),
-                    "transports",
-                    List.copyOf(key.getTransportsList())))
+        .map(key ->
+            Map.<String, Object>of(
+                "type", TYPE, "id", id(key), "transports", List.copyOf(key.getTransportsList())))
         .toList();
   }
 
@@ -232,10 +226,9 @@ record WebAuthn(String domain) {
   private ServerProperty server(CollectedClientData client) {
     return ServerProperty.builder()
         .rpId(domain)
-        .originPredicate(
-            origin ->
-                domain.equals(origin.getHost())
-                    && (origin.getScheme().equals("https") || domain.equals("localhost")))
+        .originPredicate(origin ->
+            domain.equals(origin.getHost())
+                && (origin.getScheme().equals("https") || domain.equals("localhost")))
         .challenge(client.getChallenge())
         .build();
   }

@@ -127,11 +127,9 @@ public record GroupMethods(Pages pages) {
     }
     return byIds(call, "id", List.of(request.getId())).stream()
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ApiError(
-                        ErrorReason.GROUP_NOT_FOUND, "no group has the id {id}", request.getId())
-                    .at("id"));
+        .orElseThrow(() ->
+            new ApiError(ErrorReason.GROUP_NOT_FOUND, "no group has the id {id}", request.getId())
+                .at("id"));
   }
 
   private ListGroupsResponse list(Call call, ListGroupsRequest request) {
@@ -273,17 +271,16 @@ public record GroupMethods(Pages pages) {
           viewer.reader(call), new MediaPage(stretch, size, details).ofGroup(group.ref().id()));
     }
     TimelinePage page =
-        call.await(
-            then ->
-                pages.timeline(
-                    call,
-                    viewer.reader(call),
-                    which,
-                    stretch,
-                    size,
-                    details,
-                    () -> AudienceErrors.notMember(group.ref()),
-                    then));
+        call.await(then ->
+            pages.timeline(
+                call,
+                viewer.reader(call),
+                which,
+                stretch,
+                size,
+                details,
+                () -> AudienceErrors.notMember(group.ref()),
+                then));
     return ListPostsResponse.newBuilder()
         .addAllParents(page.parents())
         .addAllPosts(page.posts())

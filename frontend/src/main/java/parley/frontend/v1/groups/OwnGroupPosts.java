@@ -40,10 +40,8 @@ record OwnGroupPosts(Pages pages) {
     int author = call.actAs(new NamedUser("own", call.reader().caller())).id();
     PostingPage own =
         new PostingPage(List.of(PostingKind.groupPosts(author)), size)
-            .where(
-                posting ->
-                    posting.post().isPresent()
-                        && (group.isNone() || posting.group().equals(group)));
+            .where(posting ->
+                posting.post().isPresent() && (group.isNone() || posting.group().equals(group)));
     Slice<PostingPage.Posting> page = call.ask(Reader.HOST.withGroups(), own.read(stretch));
     return ListPostsResponse.newBuilder()
         .addAllPosts(withDetails(call, Viewer.find(call, request.getViewer()), page.entries()))
@@ -65,10 +63,8 @@ record OwnGroupPosts(Pages pages) {
     List<Post> posts = PostingPage.posts(entries);
     List<Post> readable =
         posts.stream()
-            .filter(
-                post ->
-                    joined.contains(post.getGroup())
-                        || post.getFollowersOf().equals(post.getAuthor()))
+            .filter(post ->
+                joined.contains(post.getGroup()) || post.getFollowersOf().equals(post.getAuthor()))
             .toList();
     Map<Long, Post> detailed =
         Maps.uniqueIndex(pages.detailed(call, viewer, readable), Post::getIndex);

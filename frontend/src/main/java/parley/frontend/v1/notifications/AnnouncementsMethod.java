@@ -79,10 +79,9 @@ public record AnnouncementsMethod(Pages pages) {
     List<String> authors = listed.stream().map(Posting::user).distinct().toList();
     Set<String> official =
         call.ask(Queries.profiles(authors, "")).stream()
-            .filter(
-                author ->
-                    author.getStaff()
-                        || Standing.of(author.getStandingValue()) == Standing.ADMINISTRATOR)
+            .filter(author ->
+                author.getStaff()
+                    || Standing.of(author.getStandingValue()) == Standing.ADMINISTRATOR)
             .map(Profile::getName)
             .collect(Collectors.toSet());
     return listed.stream()

@@ -86,16 +86,14 @@ public final class HealthNotifier {
     boolean isDue = !lasting.isEmpty() || goodLooks > LOOKS_WITHOUT_PROBLEM && !isSettled;
     if (isDue && !isBusy && role.isServing()) {
       isBusy = true;
-      thread.execute(
-          () -> {
-            boolean isDone = tryToNotify(lasting);
-            host.loop()
-                .execute(
-                    () -> {
-                      isBusy = false;
-                      isSettled = isDone && lasting.isEmpty();
-                    });
-          });
+      thread.execute(() -> {
+        boolean isDone = tryToNotify(lasting);
+        host.loop()
+            .execute(() -> {
+              isBusy = false;
+              isSettled = isDone && lasting.isEmpty();
+            });
+      });
     }
   }
 

@@ -41,10 +41,9 @@ final class NotificationMapping {
         && (post.getPoll().getSheet().getCancelled()
             || step.action().getRemind().getAskedMs() != 0
                 && post.getPoll().getSheet().getChangesList().stream()
-                    .anyMatch(
-                        it ->
-                            SheetMapping.isMove(it)
-                                && SheetMapping.millis(it.getTime()) >= step.timeMs()));
+                    .anyMatch(it ->
+                        SheetMapping.isMove(it)
+                            && SheetMapping.millis(it.getTime()) >= step.timeMs()));
   }
 
   private static Notification.Builder ofSheet(
@@ -77,9 +76,8 @@ final class NotificationMapping {
         .map(it -> it.getPost().getIndex())
         .distinct()
         .forEach(lookup::poll);
-    return lookup.map(
-        found ->
-            page.stream().map(it -> isPlace.test(it) ? withPlacedPeople(it, found) : it).toList());
+    return lookup.map(found ->
+        page.stream().map(it -> isPlace.test(it) ? withPlacedPeople(it, found) : it).toList());
   }
 
   private static Notification withPlacedPeople(Notification one, Lookup.Found found) {

@@ -170,9 +170,8 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
             call,
             own,
             page.entries().stream()
-                .map(
-                    one ->
-                        encode(one, page.filter(), post -> posts.get(post.getIndex()), draft.news))
+                .map(one ->
+                    encode(one, page.filter(), post -> posts.get(post.getIndex()), draft.news))
                 .filter(draft.rules::keeps)
                 .map(one -> withSummary(one, summaries))
                 .toList());
@@ -219,11 +218,10 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
     List<String> known =
         call.ask(reader, Queries.profiles(reported, "")).stream().map(Profile::getName).toList();
     return page.stream()
-        .map(
-            one ->
-                isResult.test(one) && !known.contains(one.getAbout())
-                    ? one.toBuilder().clearAbout().build()
-                    : one)
+        .map(one ->
+            isResult.test(one) && !known.contains(one.getAbout())
+                ? one.toBuilder().clearAbout().build()
+                : one)
         .toList();
   }
 
@@ -237,18 +235,11 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
       PendingCall call, String user, PrivateAccount account, Stretch stretch, Set<Kind> kinds) {
     return talkNews
         .read(call, new NamedUser("user", user), account, stretch, FOR_PHONES_AT_ONCE)
-        .flatMap(
-            news ->
-                personal
-                    .of(user)
-                    .flatMap(
-                        own ->
-                            pushed(
-                                new NotificationRules(user, own),
-                                account.id(),
-                                stretch,
-                                kinds,
-                                news)));
+        .flatMap(news ->
+            personal
+                .of(user)
+                .flatMap(own ->
+                    pushed(new NotificationRules(user, own), account.id(), stretch, kinds, news)));
   }
 
   private static Query<Slice<Notification>> pushed(
@@ -260,11 +251,10 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
         .with(postings(news), news.size())
         .read(stretch)
         .as(reader -> reader.withoutMutedBy(rules.user()))
-        .flatMap(
-            page ->
-                NotificationMapping.withPlacedPeople(
-                        page.entries().stream().map(plain).filter(rules::isPushed).toList())
-                    .map(all -> new Slice<>(all, page.next())));
+        .flatMap(page ->
+            NotificationMapping.withPlacedPeople(
+                    page.entries().stream().map(plain).filter(rules::isPushed).toList())
+                .map(all -> new Slice<>(all, page.next())));
   }
 
   private static List<Posting> postings(TalkNews.Page news) {

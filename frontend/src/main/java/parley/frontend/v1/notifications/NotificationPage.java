@@ -66,9 +66,8 @@ record NotificationPage(
       call.ask(reader, lookup)
           .reply()
           .getNoticeSummariesMap()
-          .forEach(
-              (key, found) ->
-                  summaries.put(byKey.get(key).index(), encode(key, found, byKey.get(key))));
+          .forEach((key, found) ->
+              summaries.put(byKey.get(key).index(), encode(key, found, byKey.get(key))));
     }
     return summaries;
   }

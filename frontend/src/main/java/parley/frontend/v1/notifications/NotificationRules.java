@@ -24,11 +24,10 @@ record NotificationRules(String user, PersonalRules rules) {
         filter.wants(Notification.Kind.POSTED) ? rules.postAlerts() : Map.of();
     return new PostingPage(List.of(PostingKind.NOTICES.key(userId)), size)
         .where(posting -> filter.matches(posting) && isListed(posting) && filter.admit(posting))
-        .options(
-            lookup ->
-                filter
-                    .narrow(rules.hasMutedThreads() ? lookup.withRoots() : lookup)
-                    .postAlerts(alerts));
+        .options(lookup ->
+            filter
+                .narrow(rules.hasMutedThreads() ? lookup.withRoots() : lookup)
+                .postAlerts(alerts));
   }
 
   private boolean isListed(Posting posting) {
@@ -82,9 +81,8 @@ record NotificationRules(String user, PersonalRules rules) {
   private static boolean has(List<FilterMatch> matches, Filter.Action action) {
     return matches.stream()
         .map(FilterMatch::getFilter)
-        .anyMatch(
-            filter ->
-                filter.getAction() == action
-                    && filter.getContextsList().contains(Filter.Context.NOTIFICATIONS));
+        .anyMatch(filter ->
+            filter.getAction() == action
+                && filter.getContextsList().contains(Filter.Context.NOTIFICATIONS));
   }
 }

@@ -109,14 +109,11 @@ public final class UnreadCount {
             : Query.step(
                 (requester, then) -> services.access().read(owner.user, requester, then, () -> {}));
     return current
-        .flatMap(
-            account ->
-                owner.withAnnouncements
-                    ? read(account, rules, owner.kinds)
-                        .and(
-                            announcements(owner.user, account, services.time().nowMs()),
-                            Unread::with)
-                    : read(account, rules, owner.kinds))
+        .flatMap(account ->
+            owner.withAnnouncements
+                ? read(account, rules, owner.kinds)
+                    .and(announcements(owner.user, account, services.time().nowMs()), Unread::with)
+                : read(account, rules, owner.kinds))
         .as(reader -> owner.withGroups ? reader.withGroups() : reader);
   }
 
@@ -128,24 +125,18 @@ public final class UnreadCount {
         .toCount()
         .read(account.seenIndex(), Long.MAX_VALUE)
         .as(reader -> reader.withoutMutedBy(rules.user()))
-        .map(
-            page ->
-                new Unread(
-                    page.entries(), readIndex, page.next() != 0 && page.entries().size() < MAX));
+        .map(page ->
+            new Unread(page.entries(), readIndex, page.next() != 0 && page.entries().size() < MAX));
   }
 
   private static Query<Stream<Posting>> announcements(
       String user, PrivateAccount account, long nowMs) {
     return AnnouncementReader.current(account.seenIndex(), Long.MAX_VALUE, MAX, nowMs)
-        .flatMap(
-            all ->
-                AnnouncementReader.dismissed(user, account.id(), all)
-                    .map(
-                        dismissed ->
-                            all.stream()
-                                .filter(
-                                    one ->
-                                        !one.user().equals(user)
-                                            && !dismissed.contains(one.index()))));
+        .flatMap(all ->
+            AnnouncementReader.dismissed(user, account.id(), all)
+                .map(dismissed ->
+                    all.stream()
+                        .filter(
+                            one -> !one.user().equals(user) && !dismissed.contains(one.index()))));
   }
 }

@@ -56,13 +56,11 @@ public final class AnnouncementReader {
   /** Reads a page of announcements of any age, with at most {@code limit} in total. */
   public static Query<Slice<Posting>> page(Stretch range, int limit) {
     return read(range.behind(), range.upTo(), limit)
-        .map(
-            found -> {
-              List<Posting> all = found.entries();
-              long end =
-                  Math.max(found.next(), all.size() > limit ? all.get(limit - 1).index() : 0);
-              return new Slice<>(all.stream().filter(one -> one.index() >= end).toList(), end);
-            });
+        .map(found -> {
+          List<Posting> all = found.entries();
+          long end = Math.max(found.next(), all.size() > limit ? all.get(limit - 1).index() : 0);
+          return new Slice<>(all.stream().filter(one -> one.index() >= end).toList(), end);
+        });
   }
 
   /** Finds which of these versions the reader, who has this id, has dismissed. */
@@ -97,16 +95,15 @@ public final class AnnouncementReader {
                 .read(behind, upTo);
     return newest
         .get()
-        .flatMap(
-            all ->
-                all.entries().stream().allMatch(one -> one.group().isNone())
-                    ? Query.answered(all)
-                    : newest
-                        .get()
-                        .as(Reader::withoutGroups)
-                        .and(
-                            newest.get().as(reader -> reader.withoutMutedBy(reader.caller())),
-                            AnnouncementReader::merge));
+        .flatMap(all ->
+            all.entries().stream().allMatch(one -> one.group().isNone())
+                ? Query.answered(all)
+                : newest
+                    .get()
+                    .as(Reader::withoutGroups)
+                    .and(
+                        newest.get().as(reader -> reader.withoutMutedBy(reader.caller())),
+                        AnnouncementReader::merge));
   }
 
   private static Slice<Posting> merge(Slice<Posting> ofCommunity, Slice<Posting> unmuted) {

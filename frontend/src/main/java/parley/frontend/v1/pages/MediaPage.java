@@ -41,13 +41,12 @@ public record MediaPage(Stretch stretch, int size, PostDetails details) {
     shown.addAll(details.parents(posts));
     return details
         .finish(shown)
-        .map(
-            finished ->
-                ListPostsResponse.newBuilder()
-                    .addAllPosts(finished.subList(0, posts.size()))
-                    .addAllParents(finished.subList(posts.size(), finished.size()))
-                    .addAllUsers(details.users())
-                    .setNextPageToken(stretch.token(next))
-                    .build());
+        .map(finished ->
+            ListPostsResponse.newBuilder()
+                .addAllPosts(finished.subList(0, posts.size()))
+                .addAllParents(finished.subList(posts.size(), finished.size()))
+                .addAllUsers(details.users())
+                .setNextPageToken(stretch.token(next))
+                .build());
   }
 }

@@ -69,11 +69,10 @@ public final class Pages {
   public static Query<Slice<Post>> posts(PostingPage list, PostDetails details, Stretch stretch) {
     return list.with(details)
         .read(stretch)
-        .flatMap(
-            page ->
-                details
-                    .finish(PostingPage.posts(page.entries()))
-                    .map(posts -> new Slice<>(posts, page.next())));
+        .flatMap(page ->
+            details
+                .finish(PostingPage.posts(page.entries()))
+                .map(posts -> new Slice<>(posts, page.next())));
   }
 
   /** Begins to collect the posts of one response. */

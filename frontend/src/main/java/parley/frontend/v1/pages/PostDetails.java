@@ -121,11 +121,10 @@ public final class PostDetails {
   public Optional<Post> postAt(long index, Lookup.Found found) {
     if (found.commands().get(index) instanceof Command.React boost) {
       return Optional.ofNullable(posts.get(found.post(index).index()))
-          .map(
-              post ->
-                  post.toBuilder()
-                      .setBoost(PostMapping.boost(boost.name(), index, boost.timeMs()))
-                      .build());
+          .map(post ->
+              post.toBuilder()
+                  .setBoost(PostMapping.boost(boost.name(), index, boost.timeMs()))
+                  .build());
     }
     return Optional.ofNullable(posts.get(index));
   }
@@ -201,24 +200,22 @@ public final class PostDetails {
     return marks
         .of(viewer, all)
         .as(any -> call.reader())
-        .map(
-            marked -> {
-              List<Post> finished = new ArrayList<>(shown.size());
-              // A thousand short posts may quote the same long one.
-              int quotedBytes = 0;
-              for (Post post : shown) {
-                Quote quote =
-                    post.getQuoteOf() != 0 && quotedBytes < PageSize.BYTES_MAX
-                        ? quote(post.getQuoteOf(), marked)
-                        : null;
-                quotedBytes += quote == null ? 0 : quote.getSerializedSize();
-                finished.add(
-                    marked.apply(
-                        withResults(
-                            quote == null ? post : post.toBuilder().setQuote(quote).build())));
-              }
-              return finished;
-            });
+        .map(marked -> {
+          List<Post> finished = new ArrayList<>(shown.size());
+          // A thousand short posts may quote the same long one.
+          int quotedBytes = 0;
+          for (Post post : shown) {
+            Quote quote =
+                post.getQuoteOf() != 0 && quotedBytes < PageSize.BYTES_MAX
+                    ? quote(post.getQuoteOf(), marked)
+                    : null;
+            quotedBytes += quote == null ? 0 : quote.getSerializedSize();
+            finished.add(
+                marked.apply(
+                    withResults(quote == null ? post : post.toBuilder().setQuote(quote).build())));
+          }
+          return finished;
+        });
   }
 
   /** Returns null if the answers had no room for the quoted post. */

@@ -48,14 +48,13 @@ public final class Profiles {
 
   private static List<User> withoutSecrets(List<User> users) {
     return users.stream()
-        .map(
-            user ->
-                user.toBuilder()
-                    .clearMutedByViewer()
-                    .clearMuteEndTime()
-                    .clearMuteKeepsNotifications()
-                    .clearBlockedByViewer()
-                    .build())
+        .map(user ->
+            user.toBuilder()
+                .clearMutedByViewer()
+                .clearMuteEndTime()
+                .clearMuteKeepsNotifications()
+                .clearBlockedByViewer()
+                .build())
         .toList();
   }
 

@@ -255,12 +255,11 @@ public final class SheetMapping {
     return !choices.isEmpty()
         && sheet.getChangesList().stream()
             .filter(change -> change.getRevision() > revision)
-            .anyMatch(
-                change ->
-                    isMove(change)
-                        || change.getKind() == Change.Kind.TEXT_REWORDED
-                        || change.getKind() == Change.Kind.OPTION_REWORDED
-                            && choices.contains(change.getOption()));
+            .anyMatch(change ->
+                isMove(change)
+                    || change.getKind() == Change.Kind.TEXT_REWORDED
+                    || change.getKind() == Change.Kind.OPTION_REWORDED
+                        && choices.contains(change.getOption()));
   }
 
   /** Returns whether a change gives the event another time or location. */
@@ -298,9 +297,8 @@ public final class SheetMapping {
           .setOrganizes(results.getOrganizes())
           .setManagesAnswers(results.getManagesAnswers());
       results.getOwnAbsencesList().stream()
-          .filter(
-              it ->
-                  sheet.getOwnPeopleList().stream().noneMatch(one -> one.getId() == it.getPerson()))
+          .filter(it ->
+              sheet.getOwnPeopleList().stream().noneMatch(one -> one.getId() == it.getPerson()))
           .forEach(it -> sheet.addOwnAway(person(it)));
       nextReminderMs(results, nowMs).map(PostMapping::time).ifPresent(sheet::setNextReminderTime);
     }

@@ -52,12 +52,11 @@ record ViewerMarks(PersonalRulesCache personal) {
             : List.of();
     Map<Long, Long> roots = new HashMap<>();
     Query<UnaryOperator<Post>> marker =
-        Query.answered(
-            post -> {
-              long index = post.getIndex();
-              Post own = pins.contains(index) ? post.toBuilder().setPinned(true).build() : post;
-              return rules.mark(own, roots.getOrDefault(index, index));
-            });
+        Query.answered(post -> {
+          long index = post.getIndex();
+          Post own = pins.contains(index) ? post.toBuilder().setPinned(true).build() : post;
+          return rules.mark(own, roots.getOrDefault(index, index));
+        });
     for (List<Long> some : Lists.partition(replies, ROOTS_AT_ONCE)) {
       Lookup lookup = new Lookup().commands(some).withRoots();
       marker =

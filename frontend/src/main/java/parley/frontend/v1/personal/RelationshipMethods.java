@@ -87,14 +87,13 @@ public record RelationshipMethods() {
     Map<Long, BoolValue> hiddenBoosts = HIDDEN_BOOSTS.decodeAll(records);
     Map<Long, Int64Value> follows = alerts.isEmpty() ? Map.of() : follows(call, user);
     return keys.stream()
-        .map(
-            key ->
-                Relationship.newBuilder()
-                    .setId(key + 1)
-                    .setHideBoosts(hiddenBoosts.containsKey(key))
-                    .setNote(notes.getOrDefault(key, StringValue.getDefaultInstance()).getValue())
-                    .setNotify(alerts.containsKey(key) && alerts.get(key).equals(follows.get(key)))
-                    .build())
+        .map(key ->
+            Relationship.newBuilder()
+                .setId(key + 1)
+                .setHideBoosts(hiddenBoosts.containsKey(key))
+                .setNote(notes.getOrDefault(key, StringValue.getDefaultInstance()).getValue())
+                .setNotify(alerts.containsKey(key) && alerts.get(key).equals(follows.get(key)))
+                .build())
         .toList();
   }
 

@@ -93,11 +93,10 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
     Query<Optional<Command>> own =
         Lookup.post(index)
             .as(caller -> Reader.HOST.withGroups())
-            .map(
-                found ->
-                    found
-                        .<Command>map(LoggedPost::post)
-                        .filter(post -> post.user().equals(reader.caller())));
+            .map(found ->
+                found
+                    .<Command>map(LoggedPost::post)
+                    .filter(post -> post.user().equals(reader.caller())));
     Query<Optional<Command>> readable =
         new Lookup()
             .command(index)
@@ -151,16 +150,14 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
   }
 
   private <T> void whenRead(CompletionStage<T> read, Consumer<T> then) {
-    read.whenComplete(
-        (result, why) ->
-            loop.execute(
-                () -> {
-                  if (why != null) {
-                    onReadFailed(why);
-                  } else if (isPending()) {
-                    guard(() -> then.accept(result));
-                  }
-                }));
+    read.whenComplete((result, why) ->
+        loop.execute(() -> {
+          if (why != null) {
+            onReadFailed(why);
+          } else if (isPending()) {
+            guard(() -> then.accept(result));
+          }
+        }));
   }
 
   private void onReadFailed(Throwable why) {

@@ -80,12 +80,11 @@ public final class LoggedPictures implements PictureSource {
       @Override
       public CompletionStage<Optional<byte[]>> read(String name) {
         return find(name, key)
-            .thenCompose(
-                found ->
-                    found
-                        .map(it -> it.clip().map(Clip::getPoster).orElse(it.file()))
-                        .map(file -> files.read(Picture.name(file)))
-                        .orElse(CompletableFuture.completedStage(Optional.empty())));
+            .thenCompose(found ->
+                found
+                    .map(it -> it.clip().map(Clip::getPoster).orElse(it.file()))
+                    .map(file -> files.read(Picture.name(file)))
+                    .orElse(CompletableFuture.completedStage(Optional.empty())));
       }
 
       @Override
@@ -102,11 +101,10 @@ public final class LoggedPictures implements PictureSource {
       return CompletableFuture.completedStage(Optional.empty());
     }
     return ask(lookups, result -> new Search(name, key, result).startSoon())
-        .thenCompose(
-            known ->
-                known.isPresent()
-                    ? CompletableFuture.completedStage(known)
-                    : ask(catchUps, result -> new Search(name, key, result).startWhenCurrent()));
+        .thenCompose(known ->
+            known.isPresent()
+                ? CompletableFuture.completedStage(known)
+                : ask(catchUps, result -> new Search(name, key, result).startWhenCurrent()));
   }
 
   /** Starts a step on the loop, unless too many wait. */
@@ -120,11 +118,10 @@ public final class LoggedPictures implements PictureSource {
     CompletableFuture<Optional<Picture>> result = new CompletableFuture<>();
     CompletionStage<Optional<Picture>> released =
         result.whenComplete((found, why) -> places.release());
-    loop.execute(
-        () -> {
-          loop.after(TIMEOUT_MS, () -> expire(result));
-          Requester.of(result).guard(() -> step.accept(result));
-        });
+    loop.execute(() -> {
+      loop.after(TIMEOUT_MS, () -> expire(result));
+      Requester.of(result).guard(() -> step.accept(result));
+    });
     return released;
   }
 

@@ -201,14 +201,13 @@ public record PictureMethods(MessageReader messages, Conversions conversions) {
             .setAnimated(picture.animated());
     picture
         .clip()
-        .ifPresent(
-            clip ->
-                encoded.setClip(
-                    Clip.newBuilder()
-                        .setState(picture.isPending() ? Clip.State.WAITING : Clip.State.READY)
-                        .setSoundOnly(clip.getSoundOnly())
-                        .setDurationMs(clip.getDurationMs())
-                        .setSizeBytes(clip.getBytes())));
+        .ifPresent(clip ->
+            encoded.setClip(
+                Clip.newBuilder()
+                    .setState(picture.isPending() ? Clip.State.WAITING : Clip.State.READY)
+                    .setSoundOnly(clip.getSoundOnly())
+                    .setDurationMs(clip.getDurationMs())
+                    .setSizeBytes(clip.getBytes())));
     return encoded.build();
   }
 }

@@ -66,12 +66,11 @@ final class UploadPlaces {
   void tick() {
     if (!waiting.isEmpty()) {
       Map.copyOf(placed)
-          .forEach(
-              (upload, since) -> {
-                if (nanos.getAsLong() - since > TimeUnit.SECONDS.toNanos(ARRIVAL_S)) {
-                  upload.giveWay();
-                }
-              });
+          .forEach((upload, since) -> {
+            if (nanos.getAsLong() - since > TimeUnit.SECONDS.toNanos(ARRIVAL_S)) {
+              upload.giveWay();
+            }
+          });
     }
   }
 

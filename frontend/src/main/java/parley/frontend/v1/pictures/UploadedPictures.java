@@ -377,9 +377,8 @@ public final class UploadedPictures {
                 found.commands().values().stream()
                     .filter(command -> command instanceof AddPicture add && add.timeMs() > since)
                     .map(AddPicture.class::cast)
-                    .mapToLong(
-                        add ->
-                            add.addsFiles() && !add.picture().preview() ? add.picture().bytes() : 0)
+                    .mapToLong(add ->
+                        add.addsFiles() && !add.picture().preview() ? add.picture().bytes() : 0)
                     .map(bytes -> Math.max(least, bytes))
                     .sum()));
   }

@@ -51,9 +51,8 @@ final class AnswerNames {
 
   List<AnswerName> list() {
     return stored.get().entrySet().stream()
-        .map(
-            it ->
-                AnswerName.newBuilder().setId(it.getKey()).setName(it.getValue().getName()).build())
+        .map(it ->
+            AnswerName.newBuilder().setId(it.getKey()).setName(it.getValue().getName()).build())
         .sorted(Comparator.comparing(AnswerName::getName, String.CASE_INSENSITIVE_ORDER))
         .toList();
   }
@@ -85,18 +84,16 @@ final class AnswerNames {
 
   /** Stores the names in use, so that retention deletes none of them before this post. */
   void keepFor(long post) {
-    used.forEach(
-        (id, name) ->
-            records
-                .get()
-                .update(
-                    id,
-                    "people.name",
-                    old ->
-                        StoredName.newBuilder()
-                            .setName(name)
-                            .setLastPost(
-                                Math.max(post, old.map(StoredName::getLastPost).orElse(0L)))
-                            .build()));
+    used.forEach((id, name) ->
+        records
+            .get()
+            .update(
+                id,
+                "people.name",
+                old ->
+                    StoredName.newBuilder()
+                        .setName(name)
+                        .setLastPost(Math.max(post, old.map(StoredName::getLastPost).orElse(0L)))
+                        .build()));
   }
 }

@@ -154,11 +154,10 @@ record NewAnswer(Tally tally, List<Choice> choices) {
     List<String> options = tally.poll().options();
     return tally.results().getOwnAnswer() != 0
         && added().stream()
-            .allMatch(
-                it ->
-                    it.option >= 0
-                        && it.option < options.size()
-                        && SheetText.declines(options.get(it.option)));
+            .allMatch(it ->
+                it.option >= 0
+                    && it.option < options.size()
+                    && SheetText.declines(options.get(it.option)));
   }
 
   /**
@@ -270,11 +269,9 @@ record NewAnswer(Tally tally, List<Choice> choices) {
             - results.getOwnClaimsList().stream().filter(it -> it.getOption() == option).count();
     long own =
         choices.stream()
-            .filter(
-                it ->
-                    it.option == option
-                        && (before(it).isPresent()
-                            || choices.indexOf(it) < choices.indexOf(choice)))
+            .filter(it ->
+                it.option == option
+                    && (before(it).isPresent() || choices.indexOf(it) < choices.indexOf(choice)))
             .count();
     return sheet().getPlaces(option) != 0 && others + own >= sheet().getPlaces(option);
   }

@@ -45,10 +45,8 @@ final class PlannedEntries {
       entry.setOwnAnswerVersion(entry.getOwnAnswerVersion() + version);
       if (one != null && one.stored().getAbsencesCount() > 0) {
         SeriesRecords.on((int) day.toEpochDay(), one.stored().getAbsencesList()).stream()
-            .filter(
-                it ->
-                    entry.getOwnPeopleList().stream()
-                        .noneMatch(own -> own.getId() == it.getPerson()))
+            .filter(it ->
+                entry.getOwnPeopleList().stream().noneMatch(own -> own.getId() == it.getPerson()))
             .forEach(it -> entry.addOwnAway(SheetMapping.person(it)));
       }
     }
@@ -75,11 +73,10 @@ final class PlannedEntries {
         any ->
             one.planned()
                 .filter(date -> !date.cutOff())
-                .map(
-                    date ->
-                        new Row(
-                            new Position(one.startMs(date), one.stored().getKey(), date.number()),
-                            Suppliers.memoize(() -> entry(one, date, form))))
+                .map(date ->
+                    new Row(
+                        new Position(one.startMs(date), one.stored().getKey(), date.number()),
+                        Suppliers.memoize(() -> entry(one, date, form))))
                 .toList());
   }
 

@@ -111,11 +111,10 @@ public record PolicyMethods(Pages pages) {
   /** Reads as the host, so that the posts in a former group keep their policies. */
   private static Stream<Long> deleted(Call call, Set<Long> ownPosts) {
     return Lists.partition(List.copyOf(ownPosts), POSTS_AT_ONCE).stream()
-        .flatMap(
-            some -> {
-              Map<Long, Command> remaining = call.commands(Reader.HOST.withGroups(), some);
-              return some.stream().filter(index -> !remaining.containsKey(index));
-            });
+        .flatMap(some -> {
+          Map<Long, Command> remaining = call.commands(Reader.HOST.withGroups(), some);
+          return some.stream().filter(index -> !remaining.containsKey(index));
+        });
   }
 
   private ReplyRule replyRule(Call call, GetReplyRuleRequest request) {

@@ -98,11 +98,10 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     }
     author = opening.getAuthor();
     writer = opening.getWriter();
-    whenCurrent(
-        () ->
-            enter(
-                new NamedUser("opening.author", author),
-                account -> personal.read(author, this, this::open)));
+    whenCurrent(() ->
+        enter(
+            new NamedUser("opening.author", author),
+            account -> personal.read(author, this, this::open)));
   }
 
   @Override

@@ -191,15 +191,14 @@ public record ReactionMethods(Pages pages) {
             .list(list)
             .part(0, Long.MAX_VALUE, false, LASTING_MAX)
             .length(list);
-    return lookup.flatMap(
-        found -> {
-          PostPlace post = found.post(index);
-          return post.isNone() || post.index() == index
-              ? Query.answered(
-                  new PastReactions(
-                      user, userId, kind, post, ends(found, user, index), found.length(list)))
-              : read(user, userId, kind, post.index());
-        });
+    return lookup.flatMap(found -> {
+      PostPlace post = found.post(index);
+      return post.isNone() || post.index() == index
+          ? Query.answered(
+              new PastReactions(
+                  user, userId, kind, post, ends(found, user, index), found.length(list)))
+          : read(user, userId, kind, post.index());
+    });
   }
 
   /**

@@ -43,13 +43,12 @@ record SeriesDates(
     call.sync();
     call.requireOwnToken(user, "use sign-up sheets");
     return PlannedSeries.find(call, id)
-        .orElseThrow(
-            () ->
-                new ApiError(
-                        ErrorReason.SERIES_NOT_FOUND,
-                        "there is no series {} in your groups: it may have ended",
-                        id)
-                    .at("id"));
+        .orElseThrow(() ->
+            new ApiError(
+                    ErrorReason.SERIES_NOT_FOUND,
+                    "there is no series {} in your groups: it may have ended",
+                    id)
+                .at("id"));
   }
 
   static SeriesDates read(Call call, PlannedSeries series) {

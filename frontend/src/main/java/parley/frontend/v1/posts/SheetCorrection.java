@@ -53,10 +53,8 @@ final class SheetCorrection {
   /** Lets the change also store which option is which in the sheet's series. */
   SheetCorrection identifying(List<Integer> optionIds) {
     poll =
-        poll.with(
-            it ->
-                it.setSeries(
-                    it.getSeries().toBuilder().clearOptionIds().addAllOptionIds(optionIds)));
+        poll.with(it ->
+            it.setSeries(it.getSeries().toBuilder().clearOptionIds().addAllOptionIds(optionIds)));
     return this;
   }
 

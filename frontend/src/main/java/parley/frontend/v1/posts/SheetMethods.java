@@ -186,12 +186,11 @@ public record SheetMethods(RandomGenerator random) {
   /** Returns the number in a page token; 0 for the first page. */
   static long position(String token) {
     return Optional.ofNullable(Longs.tryParse("0" + token))
-        .orElseThrow(
-            () ->
-                new InvalidInput(
-                    "page_token",
-                    "the page_token %s is not valid: use one from a response"
-                        .formatted(ApiError.quote(token))));
+        .orElseThrow(() ->
+            new InvalidInput(
+                "page_token",
+                "the page_token %s is not valid: use one from a response"
+                    .formatted(ApiError.quote(token))));
   }
 
   private ListSheetAnswersResponse list(Call call, ListSheetAnswersRequest request) {

@@ -288,9 +288,8 @@ final class UpcomingList {
         .filter(one -> one.overMs() > nowMs)
         .flatMap(one -> plannedEntries.of(one, form).stream())
         .filter(row -> nowMs < row.position.ms && row.position.ms <= untilMs)
-        .filter(
-            row ->
-                !postedDates.contains(new Position(0, row.position.series, row.position.number)));
+        .filter(row ->
+            !postedDates.contains(new Position(0, row.position.series, row.position.number)));
   }
 
   /** Calendars' providers read an entry, so they get only the fields that a calendar needs. */

@@ -30,10 +30,9 @@ record DelayedPushLog(FrontendServices services, BooleanSupplier isOn) {
         Requester.essential(isOn),
         page -> {
           page.byOwner()
-              .forEach(
-                  (user, stored) ->
-                      each.accept(
-                          user, StoredValues.decode(DelayedPushes.parser(), stored.getValue())));
+              .forEach((user, stored) ->
+                  each.accept(
+                      user, StoredValues.decode(DelayedPushes.parser(), stored.getValue())));
           page.resumeAfter().ifPresentOrElse(last -> readAfter(last, each, then), then);
         });
   }

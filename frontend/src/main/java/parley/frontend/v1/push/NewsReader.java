@@ -57,16 +57,15 @@ record NewsReader(
             .distinct()
             .toList();
     return Queries.groups(List.of(), ids)
-        .map(
-            groups -> {
-              Map<GroupRef, Long> since = new HashMap<>(Map.of(GroupRef.NONE, 0L));
-              groups.stream()
-                  .filter(GroupView::isMember)
-                  .forEach(group -> since.put(group.ref(), group.reply().getSince()));
-              return all.stream()
-                  .filter(one -> since.getOrDefault(one.group(), Long.MAX_VALUE) < one.index())
-                  .toList();
-            });
+        .map(groups -> {
+          Map<GroupRef, Long> since = new HashMap<>(Map.of(GroupRef.NONE, 0L));
+          groups.stream()
+              .filter(GroupView::isMember)
+              .forEach(group -> since.put(group.ref(), group.reply().getSince()));
+          return all.stream()
+              .filter(one -> since.getOrDefault(one.group(), Long.MAX_VALUE) < one.index())
+              .toList();
+        });
   }
 
   private Query<List<Entry<Posting>>> wordAnnouncements(List<Posting> all) {
@@ -116,11 +115,10 @@ record NewsReader(
       List<T> news, Function<T, String> actor, BiFunction<T, Profile, Ring> ring) {
     return Queries.profiles(news.stream().map(actor).distinct().toList(), user)
         .map(found -> Maps.uniqueIndex(found, Profile::getName))
-        .map(
-            known ->
-                news.stream()
-                    .filter(one -> known.containsKey(actor.apply(one)))
-                    .map(one -> new Entry<>(one, ring.apply(one, known.get(actor.apply(one)))))
-                    .toList());
+        .map(known ->
+            news.stream()
+                .filter(one -> known.containsKey(actor.apply(one)))
+                .map(one -> new Entry<>(one, ring.apply(one, known.get(actor.apply(one)))))
+                .toList());
   }
 }

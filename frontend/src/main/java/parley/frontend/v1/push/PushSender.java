@@ -80,9 +80,8 @@ public final class PushSender implements PrimaryRole.Work, NoticeListener, AutoC
     return shift
         .flatMap(Shift::lostService)
         .map(this::unreachable)
-        .or(
-            () ->
-                shift.map(Shift::refusingServices).filter(all -> !all.isEmpty()).map(this::refused))
+        .or(() ->
+            shift.map(Shift::refusingServices).filter(all -> !all.isEmpty()).map(this::refused))
         .orElse("");
   }
 

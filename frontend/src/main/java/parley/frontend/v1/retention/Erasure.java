@@ -63,9 +63,8 @@ public final class Erasure {
   private static void submit(Steps steps, GroupRef group, List<Command> commands) {
     steps
         .submitAll(Write.of(commands).byHost(Deed.DELETION).moderating(group))
-        .forEach(
-            result ->
-                result.check(Outcome.NO_SUCH_POST, Outcome.INVALID_USER, Outcome.NO_SUCH_GROUP));
+        .forEach(result ->
+            result.check(Outcome.NO_SUCH_POST, Outcome.INVALID_USER, Outcome.NO_SUCH_GROUP));
   }
 
   /**

@@ -69,11 +69,10 @@ public final class RetentionWorker implements PrimaryRole.Work {
     if (!isBusy && term.isDue()) {
       isBusy = true;
       Term running = term;
-      thread.execute(
-          () -> {
-            running.step();
-            host.loop().execute(() -> isBusy = false);
-          });
+      thread.execute(() -> {
+        running.step();
+        host.loop().execute(() -> isBusy = false);
+      });
     }
   }
 
@@ -251,14 +250,13 @@ public final class RetentionWorker implements PrimaryRole.Work {
 
   /** The deletions belong to different groups, so each needs its own write. They share one wait. */
   private List<CommandResult> delete(List<Entry> entries) {
-    return host.step(
-        (job, then) -> {
-          Consumer<CommandResult> all = CommandResult.collect(entries.size(), then);
-          for (Entry entry : entries) {
-            host.services()
-                .writer()
-                .send(Write.of(entry.command()).byFrontend().in(entry.group()), job, all);
-          }
-        });
+    return host.step((job, then) -> {
+      Consumer<CommandResult> all = CommandResult.collect(entries.size(), then);
+      for (Entry entry : entries) {
+        host.services()
+            .writer()
+            .send(Write.of(entry.command()).byFrontend().in(entry.group()), job, all);
+      }
+    });
   }
 }

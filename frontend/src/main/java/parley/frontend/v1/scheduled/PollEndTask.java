@@ -37,21 +37,19 @@ record PollEndTask(long post) implements TimedTask {
       Map<TimedTask, Long> next = new HashMap<>();
       found
           .commands()
-          .forEach(
-              (index, command) ->
-                  Poll.in(command)
-                      .filter(poll -> poll.endsMs() > oldestEndMs)
-                      .ifPresent(
-                          poll -> next.put(new PollEndTask(index), poll.endsMs() + Poll.GRACE_MS)));
+          .forEach((index, command) ->
+              Poll.in(command)
+                  .filter(poll -> poll.endsMs() > oldestEndMs)
+                  .ifPresent(
+                      poll -> next.put(new PollEndTask(index), poll.endsMs() + Poll.GRACE_MS)));
       if (list == PostingKind.SHEETS) {
         // A sheet without answers may not be in the replicas' memory yet.
         found
             .commands()
-            .forEach(
-                (index, command) ->
-                    Poll.in(command)
-                        .filter(poll -> host.nowMs() < poll.closesMs())
-                        .ifPresent(poll -> next.put(new SheetTask(index, clock), host.nowMs())));
+            .forEach((index, command) ->
+                Poll.in(command)
+                    .filter(poll -> host.nowMs() < poll.closesMs())
+                    .ifPresent(poll -> next.put(new SheetTask(index, clock), host.nowMs())));
       }
       List<Long> page = found.lists().get(0);
       long oldestStartMs = oldestEndMs - longest.toMillis();

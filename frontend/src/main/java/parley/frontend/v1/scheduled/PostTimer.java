@@ -123,11 +123,10 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
     TimedTask task = queue.pollFirstEntry().getValue();
     turns.remove(task);
     running = Optional.of(task);
-    thread.execute(
-        () -> {
-          Map<TimedTask, Long> next = run(task);
-          host.loop().execute(() -> onFinished(next));
-        });
+    thread.execute(() -> {
+      Map<TimedTask, Long> next = run(task);
+      host.loop().execute(() -> onFinished(next));
+    });
   }
 
   private Map<TimedTask, Long> run(TimedTask task) {

@@ -360,13 +360,12 @@ public record ScheduleMethods(PersonalRulesCache personal) {
     return read(call, user, List.of()).stream()
         .filter(pending -> pending.id() == id)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ApiError(
-                        ErrorReason.SCHEDULED_POST_NOT_FOUND,
-                        "there is no scheduled post {id}: it may have been published or cancelled",
-                        id)
-                    .at("id"));
+        .orElseThrow(() ->
+            new ApiError(
+                    ErrorReason.SCHEDULED_POST_NOT_FOUND,
+                    "there is no scheduled post {id}: it may have been published or cancelled",
+                    id)
+                .at("id"));
   }
 
   /** Reads the current records with these keys, or all for none. */

@@ -156,11 +156,10 @@ record SeriesTask(String author, ClockTrust clock) implements TimedTask {
     SheetWork step =
         new SheetWork(author, series.stored().getIndex(), action, 0).causedBy(telling.getBy());
     PlannedSeries next =
-        series.with(
-            it ->
-                page.getMore()
-                    ? it.setTelling(telling.toBuilder().setNextUser(page.getNext()))
-                    : it.clearTelling());
+        series.with(it ->
+            page.getMore()
+                ? it.setTelling(telling.toBuilder().setNextUser(page.getNext()))
+                : it.clearTelling());
     Command[] commands =
         Stream.concat(
                 Lists.partition(members, Command.Step.TOLD_MAX).stream().map(step::telling),

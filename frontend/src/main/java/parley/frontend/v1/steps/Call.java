@@ -100,13 +100,12 @@ public final class Call implements PendingCall, Steps {
    */
   public <T> Supplier<T> begin(Consumer<Consumer<T>> step) {
     List<T> result = new ArrayList<>(1);
-    step.accept(
-        value -> {
-          result.add(value);
-          if (awaited == result) {
-            coroutine.resume();
-          }
-        });
+    step.accept(value -> {
+      result.add(value);
+      if (awaited == result) {
+        coroutine.resume();
+      }
+    });
     return () -> {
       awaited = result;
       coroutine.pauseUntil(() -> !result.isEmpty() || !isPending());

@@ -36,11 +36,10 @@ public final class GroupAccess {
     if (rights.isForOneGroup() && found.filter(it -> it.ref().id() == rights.group()).isEmpty()) {
       throw ApiError.of(Refusals.missingScope(TokenScope.WRITE_STATUSES));
     }
-    return found.orElseThrow(
-        () ->
-            reply.getOwnDeletionPending()
-                ? AudienceErrors.deletedGroup(name)
-                : AudienceErrors.noGroup("group", name));
+    return found.orElseThrow(() ->
+        reply.getOwnDeletionPending()
+            ? AudienceErrors.deletedGroup(name)
+            : AudienceErrors.noGroup("group", name));
   }
 
   /** Does the same for a request that also has a field {@code user}, which may be empty. */

@@ -35,12 +35,9 @@ public record PendingPost(String author, long key, long index, StoredPost value)
   /** Decodes records, the earliest post first. */
   public static List<PendingPost> of(String author, List<RecordsReply.Record> records) {
     return records.stream()
-        .flatMap(
-            stored ->
-                ScheduledPosts.decode(stored.getValue()).stream()
-                    .map(
-                        value ->
-                            new PendingPost(author, stored.getKey(), stored.getIndex(), value)))
+        .flatMap(stored ->
+            ScheduledPosts.decode(stored.getValue()).stream()
+                .map(value -> new PendingPost(author, stored.getKey(), stored.getIndex(), value)))
         .sorted(Comparator.comparingLong(PendingPost::dueMs).thenComparingLong(PendingPost::id))
         .toList();
   }
@@ -124,9 +121,8 @@ public record PendingPost(String author, long key, long index, StoredPost value)
   public PendingPost withDescription(Picture picture) {
     List<Picture> pictures =
         more().pictures().stream()
-            .map(
-                shown ->
-                    shown.upload() == picture.upload() ? shown.withAbout(picture.about()) : shown)
+            .map(shown ->
+                shown.upload() == picture.upload() ? shown.withAbout(picture.about()) : shown)
             .toList();
     return with(value.toBuilder().setMore(more().withPictures(pictures).encode()));
   }

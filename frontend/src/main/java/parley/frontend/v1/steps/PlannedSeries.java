@@ -331,11 +331,10 @@ public final class PlannedSeries {
     }
     var telling = StoredSeries.Telling.newBuilder().setNotice(notice).setBy(organizer);
     boolean isNews = !notice.build().equals(value.getTelling().getNotice());
-    return with(
-        it ->
-            (isNews ? it.setTelling(telling) : it)
-                .setRevision(it.getRevision() + 1)
-                .setChangedMs(Math.max(nowMs, it.getChangedMs())));
+    return with(it ->
+        (isNews ? it.setTelling(telling) : it)
+            .setRevision(it.getRevision() + 1)
+            .setChangedMs(Math.max(nowMs, it.getChangedMs())));
   }
 
   /** Returns the start of a coming date that members see before its post; 0 for any other. */

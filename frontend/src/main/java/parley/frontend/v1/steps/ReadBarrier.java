@@ -64,20 +64,18 @@ public final class ReadBarrier {
       then.run();
       return;
     }
-    call.whenCurrent(
-        () -> {
-          if (isHere(call, cluster, index)) {
-            then.run();
-          } else {
-            String why =
-                cluster == call.services().timeline().cluster()
-                    ? "is beyond the end of the timeline"
-                    : "is from before this cluster was restored: start again without it";
-            call.fail(
-                new InvalidInput(
-                    field, ErrorReason.INVALID_CURSOR, "the %s %s".formatted(field, why)));
-          }
-        });
+    call.whenCurrent(() -> {
+      if (isHere(call, cluster, index)) {
+        then.run();
+      } else {
+        String why =
+            cluster == call.services().timeline().cluster()
+                ? "is beyond the end of the timeline"
+                : "is from before this cluster was restored: start again without it";
+        call.fail(
+            new InvalidInput(field, ErrorReason.INVALID_CURSOR, "the %s %s".formatted(field, why)));
+      }
+    });
   }
 
   private static boolean isHere(PendingCall call, long cluster, long index) {

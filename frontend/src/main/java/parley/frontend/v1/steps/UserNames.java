@@ -182,12 +182,11 @@ public final class UserNames {
         ? List.of()
         : message.getFields().stream()
             .filter(field -> !field.equals(FILE_NAME) && !field.equals(BATCH))
-            .filter(
-                field ->
-                    field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                        ? !field.isRepeated() && !fieldsOf(field.getMessageType()).isEmpty()
-                        : field.getJavaType() == FieldDescriptor.JavaType.STRING
-                            && (FIELDS.contains(field.getName()) || field.equals(REPORTED)))
+            .filter(field ->
+                field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                    ? !field.isRepeated() && !fieldsOf(field.getMessageType()).isEmpty()
+                    : field.getJavaType() == FieldDescriptor.JavaType.STRING
+                        && (FIELDS.contains(field.getName()) || field.equals(REPORTED)))
             .toList();
   }
 }

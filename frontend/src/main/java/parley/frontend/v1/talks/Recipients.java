@@ -45,16 +45,13 @@ record Recipients(Call call, PersonalRulesCache personal, String author) {
         "{name} has no password, so anybody could read this. Ask an administrator for a link that"
             + " sets one.";
     return seen.stream()
-        .filter(
-            user ->
-                user.getName().equals(name)
-                    && (user.getBlockedByViewer() || !user.getHasPassword()))
+        .filter(user ->
+            user.getName().equals(name) && (user.getBlockedByViewer() || !user.getHasPassword()))
         .findAny()
-        .map(
-            user ->
-                user.getBlockedByViewer()
-                    ? CallError.blocked(named)
-                    : CallError.unmet(ErrorReason.USER_HAS_NO_PASSWORD, text, named));
+        .map(user ->
+            user.getBlockedByViewer()
+                ? CallError.blocked(named)
+                : CallError.unmet(ErrorReason.USER_HAS_NO_PASSWORD, text, named));
   }
 
   /** Returns whether none of a conversation's other people can sign in. */
@@ -79,10 +76,9 @@ record Recipients(Call call, PersonalRulesCache personal, String author) {
             personal.of(name),
             (senders, rules) ->
                 senders.stream()
-                    .anyMatch(
-                        sender ->
-                            sender.getBlockedByViewer()
-                                || rules.defaults().getLimitNewTalks() && !isTrusted(sender)));
+                    .anyMatch(sender ->
+                        sender.getBlockedByViewer()
+                            || rules.defaults().getLimitNewTalks() && !isTrusted(sender)));
   }
 
   private static boolean isTrusted(Profile sender) {
@@ -93,12 +89,11 @@ record Recipients(Call call, PersonalRulesCache personal, String author) {
 
   private static Query<List<String>> inactive(List<String> names) {
     return Queries.profiles(names, "")
-        .map(
-            users ->
-                users.stream()
-                    .filter(user -> !standing(user).isMember())
-                    .map(Profile::getName)
-                    .toList());
+        .map(users ->
+            users.stream()
+                .filter(user -> !standing(user).isMember())
+                .map(Profile::getName)
+                .toList());
   }
 
   private static Standing standing(Profile user) {

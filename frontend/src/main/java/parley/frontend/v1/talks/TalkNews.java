@@ -54,13 +54,12 @@ public record TalkNews(TalkReader talks) {
     return new Lookup()
         .talksWithNews()
         .part(stretch.behind(), stretch.upTo(), stretch.oldest(), most + 1)
-        .flatMap(
-            found -> {
-              int room = found.reply().getTalksCount() > most ? most : size;
-              return talks
-                  .show(user, found.reply().getTalksList(), found.commands())
-                  .map(shown -> new Page(room, found.commands(), shown.messages()));
-            });
+        .flatMap(found -> {
+          int room = found.reply().getTalksCount() > most ? most : size;
+          return talks
+              .show(user, found.reply().getTalksList(), found.commands())
+              .map(shown -> new Page(room, found.commands(), shown.messages()));
+        });
   }
 
   /**
@@ -72,12 +71,11 @@ public record TalkNews(TalkReader talks) {
     Lookup lookup = new Lookup().talksWithNews().part(after, upTo, false, TalkMethods.AT_ONCE);
     return talks
         .ifProven(call, user, account, lookup)
-        .map(
-            found ->
-                found.reply().getTalksList().stream()
-                    .filter(talk -> talk.getNewsIndex() > talk.getReadIndex())
-                    .map(parley.proto.store.Talk::getTalk)
-                    .toList());
+        .map(found ->
+            found.reply().getTalksList().stream()
+                .filter(talk -> talk.getNewsIndex() > talk.getReadIndex())
+                .map(parley.proto.store.Talk::getTalk)
+                .toList());
   }
 
   /**

@@ -220,10 +220,9 @@ public record TalkReader(PersonalRulesCache personal) {
         personal.of(user),
         (deleted, rules) -> {
           Map<Long, TalkMessage> messages = new HashMap<>();
-          inTalks.forEach(
-              (index, command) ->
-                  messages.put(
-                      index, rules.mark(TalkMapping.encode(index, command, hidden::contains))));
+          inTalks.forEach((index, command) ->
+              messages.put(
+                  index, rules.mark(TalkMapping.encode(index, command, hidden::contains))));
           return new Shown(messages, deleted, hidden.size());
         });
   }

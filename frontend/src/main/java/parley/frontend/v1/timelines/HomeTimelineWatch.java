@@ -154,10 +154,8 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     AppliedTimeline timeline = services.timeline();
     return client()
         .arrival()
-        .map(
-            arrival ->
-                timeline.indexBeforePostsSince(
-                    arrival.index(), arrival.timeMs(), arrival.queuedMs()))
+        .map(arrival ->
+            timeline.indexBeforePostsSince(arrival.index(), arrival.timeMs(), arrival.queuedMs()))
         .orElseGet(timeline::appliedIndex);
   }
 

@@ -112,13 +112,12 @@ public record TagMethods() {
 
   private static String name(TagRequest request) {
     return TextLinks.asTag(request.getTag())
-        .orElseThrow(
-            () ->
-                new InvalidInput(
-                    "tag",
-                    ErrorReason.INVALID_TAG,
-                    "'{tag}' is not a hashtag: use one word with at least one letter",
-                    request.getTag()));
+        .orElseThrow(() ->
+            new InvalidInput(
+                "tag",
+                ErrorReason.INVALID_TAG,
+                "'{tag}' is not a hashtag: use one word with at least one letter",
+                request.getTag()));
   }
 
   private static Tag describe(String name, List<FollowedTag> followed) {

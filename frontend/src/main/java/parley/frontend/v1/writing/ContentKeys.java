@@ -66,11 +66,10 @@ public final class ContentKeys {
     Draft next = draft.with(new Command.PostKey(draft.key().writer(), last.getSequence() + 1));
     return commands
         .apply(last.getIndex() == 0 ? List.of() : List.of(last.getIndex()))
-        .map(
-            found -> {
-              Command first = found.commands().get(last.getIndex());
-              boolean isRepeat = first != null && repeats(call, first.timeMs());
-              return new Earlier(isRepeat ? Optional.of(found) : Optional.empty(), next);
-            });
+        .map(found -> {
+          Command first = found.commands().get(last.getIndex());
+          boolean isRepeat = first != null && repeats(call, first.timeMs());
+          return new Earlier(isRepeat ? Optional.of(found) : Optional.empty(), next);
+        });
   }
 }

@@ -203,10 +203,9 @@ public record PostPipeline(
         draft
             .attachments()
             .poll()
-            .map(
-                it ->
-                    PollMapping.start(it, nowMs)
-                        .with(sheet -> SheetMapping.addRules(sheet, it.getSheet(), isInGroup)));
+            .map(it ->
+                PollMapping.start(it, nowMs)
+                    .with(sheet -> SheetMapping.addRules(sheet, it.getSheet(), isInGroup)));
     return draft.barePost().with(poll.map(more::withPoll).orElse(more));
   }
 

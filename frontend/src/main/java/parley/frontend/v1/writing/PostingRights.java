@@ -30,13 +30,9 @@ public final class PostingRights {
     GroupRef audience = to.group();
     if (!audience.isNone() && !audience.isFollowers()) {
       return call.ask(Queries.group(audience.id()))
-          .map(
-              it ->
-                  WriteRule.inGroup(
-                      it.role(),
-                      it.reply().getManagersOnly(),
-                      it.reply().getDeleting(),
-                      to.isDeed()))
+          .map(it ->
+              WriteRule.inGroup(
+                  it.role(), it.reply().getManagersOnly(), it.reply().getDeleting(), to.isDeed()))
           .orElse(Outcome.NO_SUCH_GROUP);
     }
     Profile own =

@@ -33,7 +33,7 @@ export function onDemand(importer) {
 
 /** Loads all declared modules, and those that they declare. A failure is reported when a view needs its module. */
 export async function loadAll() {
-  for (let count = 0; count < importers.length; ) {
+  for (let count = 0; count < importers.length;) {
     count = importers.length;
     await Promise.allSettled(importers.map(importer => importer()));
   }

@@ -39,7 +39,7 @@ function stayOpen(event) {
  */
 export async function showSecret(title, content, ...buttons) {
   const owner = me();
-  for (let isSaved = false; !isSaved && me() === owner; ) {
+  for (let isSaved = false; !isSaved && me() === owner;) {
     const secret = guard(h('div', {}, content), () => true);
     const { dialog, closed } = openDialog(title, h('h2', {}, title), secret, closingButtons(...buttons));
     dialog.addEventListener('cancel', stayOpen, { capture: true });

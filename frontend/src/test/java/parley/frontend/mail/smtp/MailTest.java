@@ -59,10 +59,9 @@ class MailTest {
                 new Mail("1", 0, broken, "Hi", "", ""),
                 new Mail("1", 0, to, broken, "", ""),
                 new Mail("1", 0, to, "Hi", "", broken)))
-        .allSatisfy(
-            mail ->
-                assertThatThrownBy(mail::validate)
-                    .hasMessageContaining("invalid")
-                    .hasMessageNotContaining(to));
+        .allSatisfy(mail ->
+            assertThatThrownBy(mail::validate)
+                .hasMessageContaining("invalid")
+                .hasMessageNotContaining(to));
   }
 }

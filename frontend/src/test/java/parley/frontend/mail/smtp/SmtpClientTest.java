@@ -228,11 +228,10 @@ class SmtpClientTest {
     SmtpClient client = plainClient();
     // A read that is blocked during close() can still receive a reply, so the server withholds it.
     CompletableFuture<Void> reply = new CompletableFuture<>();
-    server.beforeReply(
-        mail -> {
-          client.close();
-          reply.join();
-        });
+    server.beforeReply(mail -> {
+      client.close();
+      reply.join();
+    });
     try {
       assertThat(outage(client)).contains("unavailable").doesNotContain("no reply");
     } finally {
@@ -291,12 +290,11 @@ class SmtpClientTest {
 
   private void startTlsServer(String scheme, String certificate) throws Exception {
     SSLContext tls = PemFiles.serving(certificate);
-    start(
-        options ->
-            requirePassword(
-                scheme.equals("smtps")
-                    ? options.serverSocketFactory(tls)
-                    : options.enableTLS().requireTLS().startTlsSocketFactory(tls, false)));
+    start(options ->
+        requirePassword(
+            scheme.equals("smtps")
+                ? options.serverSocketFactory(tls)
+                : options.enableTLS().requireTLS().startTlsSocketFactory(tls, false)));
   }
 
   private void requirePassword(SMTPServer.Builder options) {
@@ -304,13 +302,12 @@ class SmtpClientTest {
     options
         .requireAuth()
         .authenticationHandlerFactory(
-            new EasyAuthenticationHandlerFactory(
-                (user, given, context) -> {
-                  credentials.add(user + ":" + given);
-                  if (!given.equals(PASSWORD)) {
-                    throw new LoginFailedException();
-                  }
-                }));
+            new EasyAuthenticationHandlerFactory((user, given, context) -> {
+              credentials.add(user + ":" + given);
+              if (!given.equals(PASSWORD)) {
+                throw new LoginFailedException();
+              }
+            }));
   }
 
   private void startTokenEndpoint(int status, String json) throws Exception {

@@ -294,10 +294,8 @@ class AccountsTest {
         finished(
                 Futures.allAsList(
                     pupils.stream()
-                        .map(
-                            pupil ->
-                                anybody.begin(
-                                    ParleyGrpc.getSignInMethod(), request.formatted(pupil)))
+                        .map(pupil ->
+                            anybody.begin(ParleyGrpc.getSignInMethod(), request.formatted(pupil)))
                         .toList()))
             .get();
     assertThat(answers).extracting(SignInResponse::getName).isEqualTo(pupils);

@@ -13,18 +13,16 @@ class AuditTextsTest {
   void everyCommandOfAdministratorsHasAText() {
     assertThat(
             Entry.getDescriptor().getRealOneofs().get(0).getFields().stream()
-                .filter(
-                    field ->
-                        field
-                            .getMessageType()
-                            .getOptions()
-                            .getExtension(LogOptions.sentBy)
-                            .contains(Mark.Sender.ADMINISTRATOR))
-                .map(
-                    field ->
-                        Entry.newBuilder()
-                            .setField(field, Entry.getDefaultInstance().getField(field))
-                            .build())
+                .filter(field ->
+                    field
+                        .getMessageType()
+                        .getOptions()
+                        .getExtension(LogOptions.sentBy)
+                        .contains(Mark.Sender.ADMINISTRATOR))
+                .map(field ->
+                    Entry.newBuilder()
+                        .setField(field, Entry.getDefaultInstance().getField(field))
+                        .build())
                 .map(entry -> EntryCodec.entry(entry).command()))
         .isNotEmpty()
         .allMatch(AuditTexts.ROWS::has);

@@ -517,9 +517,8 @@ class JoiningTest {
   private void assertSameForAllNames(MethodDescriptor<?, ?> method, String request) {
     assertThat(
             Stream.of("nobody", "ann", "Ann", "anybodys", "deleted", "suspended")
-                .map(
-                    name ->
-                        failure(() -> stranger.call(method, request.formatted(name))).toString())
+                .map(name ->
+                    failure(() -> stranger.call(method, request.formatted(name))).toString())
                 .distinct())
         .as(request)
         .hasSize(1);

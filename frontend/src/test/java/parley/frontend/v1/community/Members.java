@@ -52,8 +52,7 @@ record Members(FakeCluster cluster) {
 
   /** Waits until a watch was last told of so many unread notifications. */
   static void awaitUnread(WatchStream watch, int unread) {
-    runUntil(
-        () ->
-            !watch.inboxes().isEmpty() && Iterables.getLast(watch.inboxes()).getUnread() == unread);
+    runUntil(() ->
+        !watch.inboxes().isEmpty() && Iterables.getLast(watch.inboxes()).getUnread() == unread);
   }
 }

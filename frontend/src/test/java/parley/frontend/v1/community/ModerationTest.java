@@ -375,11 +375,9 @@ class ModerationTest {
     assertThat(
             Stream.of(first, rest)
                 .flatMap(page -> page.getDeedsList().stream())
-                .map(
-                    deed ->
-                        "%s %s [%s] %d"
-                            .formatted(
-                                deed.getBy(), deed.getText(), deed.getUser(), deed.getRule())))
+                .map(deed ->
+                    "%s %s [%s] %d"
+                        .formatted(deed.getBy(), deed.getText(), deed.getUser(), deed.getRule())))
         .containsExactly(
             "(host 2) deleted the account of bob [bob] 1",
             "ann suspended bob [bob] 2",

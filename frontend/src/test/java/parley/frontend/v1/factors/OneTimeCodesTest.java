@@ -47,12 +47,11 @@ class OneTimeCodesTest extends FactorsFixture {
     store.holdCommits();
     List<ListenableFuture<SignInResponse>> calls =
         IntStream.range(0, codes.size())
-            .mapToObj(
-                i ->
-                    (i % 2 == 0 ? host1 : host2)
-                        .begin(
-                            ParleyGrpc.getSignInMethod(),
-                            WITH_PASSWORD + "code: '%s'".formatted(codes.get(i))))
+            .mapToObj(i ->
+                (i % 2 == 0 ? host1 : host2)
+                    .begin(
+                        ParleyGrpc.getSignInMethod(),
+                        WITH_PASSWORD + "code: '%s'".formatted(codes.get(i))))
             .toList();
     Simulation.runUntil(() -> store.waiting() >= 2);
     store.release();

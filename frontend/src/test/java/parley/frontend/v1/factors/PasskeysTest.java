@@ -302,9 +302,8 @@ class PasskeysTest extends FactorsFixture {
     assertFails(
         ErrorReason.PASSKEY_NOT_FOUND, () -> ann.call(ParleyGrpc.getDeletePasskeyMethod(), first));
 
-    left.forEach(
-        key ->
-            ann.call(ParleyGrpc.getDeletePasskeyMethod(), ANN + "id: '%s'".formatted(key.getId())));
+    left.forEach(key ->
+        ann.call(ParleyGrpc.getDeletePasskeyMethod(), ANN + "id: '%s'".formatted(key.getId())));
     assertThat(factors(signIn(host2, WITH_PASSWORD)).getRecoveryCodesLeft()).isZero();
   }
 

@@ -144,11 +144,9 @@ class WaysToATokenTest {
   @Test
   void tokenForAScript() {
     for (ParleyClient caller : List.of(thief, cluster.operator(2))) {
-      assertThatThrownBy(
-              () ->
-                  caller.call(
-                      ParleyGrpc.getCreateScriptTokenMethod(),
-                      "user: 'ann' label: 'x' access: READ"))
+      assertThatThrownBy(() ->
+              caller.call(
+                  ParleyGrpc.getCreateScriptTokenMethod(), "user: 'ann' label: 'x' access: READ"))
           .hasMessageContaining("sign in as 'ann'");
     }
   }

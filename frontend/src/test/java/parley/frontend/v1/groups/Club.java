@@ -80,11 +80,10 @@ final class Club implements AutoCloseable {
   /** A date that is posted has a star. */
   List<String> starts() {
     return series().getDatesList().stream()
-        .map(
-            it ->
-                local(it.getEvent().getStartTime())
-                    + (it.getIndex() == 0 ? "" : "*")
-                    + (it.getSkipped() ? " off" : ""))
+        .map(it ->
+            local(it.getEvent().getStartTime())
+                + (it.getIndex() == 0 ? "" : "*")
+                + (it.getSkipped() ? " off" : ""))
         .toList();
   }
 

@@ -179,13 +179,12 @@ class EarlierLinksTest {
 
   private List<String> groupsOfJo() {
     return GROUPS.stream()
-        .filter(
-            group ->
-                weber
-                    .call(ParleyGrpc.getListGroupMembersMethod(), "group: '%s'".formatted(group))
-                    .getMembersList()
-                    .stream()
-                    .anyMatch(member -> member.getUser().getName().equals("jo")))
+        .filter(group ->
+            weber
+                .call(ParleyGrpc.getListGroupMembersMethod(), "group: '%s'".formatted(group))
+                .getMembersList()
+                .stream()
+                .anyMatch(member -> member.getUser().getName().equals("jo")))
         .toList();
   }
 }

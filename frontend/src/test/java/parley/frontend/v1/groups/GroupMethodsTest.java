@@ -262,15 +262,14 @@ class GroupMethodsTest {
                 .getIndex();
     String other = "index: " + ann.call(getAddInvitationsMethod(), "").getInvitation().getIndex();
     Map.of(mia, own, tina, other)
-        .forEach(
-            (caller, index) -> {
-              assertRefused(
-                  ErrorReason.ADMINISTRATORS_ONLY,
-                  () -> caller.call(getListInvitationLinksMethod(), index));
-              assertRefused(
-                  ErrorReason.ADMINISTRATORS_ONLY,
-                  () -> caller.call(getWithdrawInvitationLinkMethod(), index + " number: 1"));
-            });
+        .forEach((caller, index) -> {
+          assertRefused(
+              ErrorReason.ADMINISTRATORS_ONLY,
+              () -> caller.call(getListInvitationLinksMethod(), index));
+          assertRefused(
+              ErrorReason.ADMINISTRATORS_ONLY,
+              () -> caller.call(getWithdrawInvitationLinkMethod(), index + " number: 1"));
+        });
 
     tina.call(getWithdrawInvitationLinkMethod(), own + " number: 1");
     assertThat(tina.call(getListInvitationLinksMethod(), own).getLinksList())

@@ -315,9 +315,8 @@ class GroupNotificationsTest {
     pass();
 
     assertThat(streams)
-        .map(
-            stream ->
-                stream.received().stream().anyMatch(one -> one.getAnnouncementIndex() == index))
+        .map(stream ->
+            stream.received().stream().anyMatch(one -> one.getAnnouncementIndex() == index))
         .containsExactly(true, false, false);
     assertThat(users).map(user -> announcements(user).size()).containsExactly(1, 0, 0);
     assertThat(users).map(user -> notifications(user).size()).containsExactly(1, 0, 0);

@@ -131,12 +131,11 @@ class LiveGroupsTest {
   }
 
   private static void awaitUnread(WatchStream stream, Integer... counts) {
-    Simulation.runUntilAsserted(
-        () ->
-            assertThat(stream.received())
-                .filteredOn(WatchHomeTimelineResponse::hasInbox)
-                .map(it -> it.getInbox().getUnread())
-                .containsExactly(counts));
+    Simulation.runUntilAsserted(() ->
+        assertThat(stream.received())
+            .filteredOn(WatchHomeTimelineResponse::hasInbox)
+            .map(it -> it.getInbox().getUnread())
+            .containsExactly(counts));
   }
 
   @Test
@@ -335,14 +334,13 @@ class LiveGroupsTest {
       }
       String text = "text " + step;
       (isMember(pupil) ? pupil : ann).post(text);
-      streams.forEach(
-          (reader, stream) -> {
-            boolean isReturned = home(reader).contains(text);
-            assertThat(events(stream).contains(text))
-                .as("%s gets %s", reader.name(), text)
-                .isEqualTo(isReturned);
-            answers.add(isReturned);
-          });
+      streams.forEach((reader, stream) -> {
+        boolean isReturned = home(reader).contains(text);
+        assertThat(events(stream).contains(text))
+            .as("%s gets %s", reader.name(), text)
+            .isEqualTo(isReturned);
+        answers.add(isReturned);
+      });
     }
     assertThat(answers).hasSize(2);
   }

@@ -415,11 +415,10 @@ class ScheduledPostsTest {
     pass(1);
 
     assertThat(voters)
-        .allSatisfy(
-            voter ->
-                assertThat(notices(voter, Kind.POLL_CLOSED))
-                    .extracting(one -> one.getPost().getIndex())
-                    .containsExactly(poll));
+        .allSatisfy(voter ->
+            assertThat(notices(voter, Kind.POLL_CLOSED))
+                .extracting(one -> one.getPost().getIndex())
+                .containsExactly(poll));
     assertThat(notices(bob, Kind.POLL_CLOSED)).isEmpty();
     assertThat(notices(former, Kind.POLL_CLOSED)).isEmpty();
   }

@@ -78,11 +78,10 @@ class SeasonTest {
         .call(ParleyGrpc.getSetAbsenceMethod(), request.formatted(id, first, last, rest))
         .getAbsencesList()
         .stream()
-        .map(
-            it ->
-                (it.getPerson().getName() + it.getFirstDay() + it.getLastDay())
-                    .replace("2027-", " ")
-                    .strip())
+        .map(it ->
+            (it.getPerson().getName() + it.getFirstDay() + it.getLastDay())
+                .replace("2027-", " ")
+                .strip())
         .toList();
   }
 
@@ -110,12 +109,11 @@ class SeasonTest {
   private List<String> table(Person user) {
     return pages(user).stream()
         .flatMap(page -> page.getColumnsList().stream())
-        .map(
-            it ->
-                it.getDate().getOptions(0).getVoteCount()
-                    + names(it.getAnswersList())
-                    + " /"
-                    + names(it.getAwayList()))
+        .map(it ->
+            it.getDate().getOptions(0).getVoteCount()
+                + names(it.getAnswersList())
+                + " /"
+                + names(it.getAwayList()))
         .toList();
   }
 

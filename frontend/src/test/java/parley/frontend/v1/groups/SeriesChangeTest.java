@@ -408,11 +408,9 @@ class SeriesChangeTest {
         .getNotificationsList()
         .stream()
         .map(it -> it.getDates())
-        .map(
-            it ->
-                "+%d ~%d -%d %s"
-                    .formatted(
-                        it.getAdded(), it.getMoved(), it.getRemoved(), local(it.getFirstTime())))
+        .map(it ->
+            "+%d ~%d -%d %s"
+                .formatted(it.getAdded(), it.getMoved(), it.getRemoved(), local(it.getFirstTime())))
         .toList();
   }
 

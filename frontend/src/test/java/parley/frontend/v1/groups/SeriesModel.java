@@ -315,14 +315,13 @@ final class SeriesModel {
       int added = change.getPosition() - named.options.size();
       if (added < 0) {
         int identity = named.options.get(change.getPosition()).identity();
-        options.replaceAll(
-            it ->
-                it.identity() != identity
-                    ? it
-                    : new Option(
-                        identity,
-                        change.hasText() ? change.getText() : it.text(),
-                        change.hasPlaces() ? change.getPlaces() : it.places()));
+        options.replaceAll(it ->
+            it.identity() != identity
+                ? it
+                : new Option(
+                    identity,
+                    change.hasText() ? change.getText() : it.text(),
+                    change.hasPlaces() ? change.getPlaces() : it.places()));
       } else if (date.number == named.number
           || options.stream().noneMatch(it -> it.text().equals(change.getText()))) {
         options.add(new Option(identities + 1 + added, change.getText(), change.getPlaces()));

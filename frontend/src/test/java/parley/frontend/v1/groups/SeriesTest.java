@@ -104,13 +104,12 @@ class SeriesTest {
   /** A date that is posted has a star. */
   private List<String> upcoming(Person user) {
     return entries(user, "with_series: true").stream()
-        .map(
-            it ->
-                local(it.getEvent().getStartTime().getSeconds())
-                    + " "
-                    + it.getEvent().getLocation()
-                    + (it.getIndex() == 0 ? "" : "*")
-                    + (it.getCancelled() ? " off" : ""))
+        .map(it ->
+            local(it.getEvent().getStartTime().getSeconds())
+                + " "
+                + it.getEvent().getLocation()
+                + (it.getIndex() == 0 ? "" : "*")
+                + (it.getCancelled() ? " off" : ""))
         .toList();
   }
 

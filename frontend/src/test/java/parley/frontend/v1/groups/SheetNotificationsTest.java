@@ -238,11 +238,10 @@ class SheetNotificationsTest {
     pass(1);
 
     assertThat(bob.call(getListNotificationsMethod(), "with_sheets: true").getNotificationsList())
-        .map(
-            it ->
-                it.getSheetChangesList().stream()
-                    .map(one -> one.getKind() + " " + one.getOption())
-                    .toList())
+        .map(it ->
+            it.getSheetChangesList().stream()
+                .map(one -> one.getKind() + " " + one.getOption())
+                .toList())
         .containsExactly(List.of("OPTION_REWORDED 1"), List.of("LOCATION 0"));
     assertThat(kinds(cy)).containsExactly(Kind.SHEET_REMINDER);
   }

@@ -191,15 +191,8 @@ class UpcomingTest {
     away(id, "name: 'Mia'", 11, true);
 
     assertThat(allPages("page_size: 1", () -> {}))
-        .map(
-            it ->
-                name(it)
-                    + " "
-                    + it.getDay()
-                    + " "
-                    + it.getOwnAwayCount()
-                    + " "
-                    + it.getSeriesExists())
+        .map(it ->
+            name(it) + " " + it.getDay() + " " + it.getOwnAwayCount() + " " + it.getSeriesExists())
         .containsExactly("A1 2027-03-12 1 true", "A0 2027-03-13 0 true", "A2 2027-03-19 0 true");
     bob.call(ParleyGrpc.getEndSeriesMethod(), "user: ME id: " + id);
     assertThat(list("").getEntriesList()).map(Entry::getSeriesExists).containsExactly(false);

@@ -95,16 +95,14 @@ class WaitingListTest {
   /** Lists each person with her member, and her place or her position. */
   private List<String> names() {
     return call(ann, ParleyGrpc.getListSheetAnswersMethod(), "").getAnswersList().stream()
-        .flatMap(
-            answer ->
-                answer.getPeopleList().stream()
-                    .map(
-                        it ->
-                            answer.getUser()
-                                + (it.getId() == 0 ? "" : ":" + it.getName())
-                                + (it.getWaitingCount() == 0
-                                    ? " " + it.getChoicesList()
-                                    : " waits " + it.getWaiting(0).getPosition())))
+        .flatMap(answer ->
+            answer.getPeopleList().stream()
+                .map(it ->
+                    answer.getUser()
+                        + (it.getId() == 0 ? "" : ":" + it.getName())
+                        + (it.getWaitingCount() == 0
+                            ? " " + it.getChoicesList()
+                            : " waits " + it.getWaiting(0).getPosition())))
         .toList();
   }
 

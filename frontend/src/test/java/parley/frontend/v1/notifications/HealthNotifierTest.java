@@ -72,10 +72,9 @@ class HealthNotifierTest {
     advance(Duration.ofMinutes(4));
     assertThat(notices())
         .singleElement()
-        .satisfies(
-            it ->
-                assertThat(it.getProblemsList())
-                    .containsExactly("host 3: no room in … free some space"));
+        .satisfies(it ->
+            assertThat(it.getProblemsList())
+                .containsExactly("host 3: no room in … free some space"));
     store.setTime(store.timeMs() + Duration.ofSeconds(10).toMillis());
     advance(Duration.ofSeconds(10));
     assertThat(server.mails())

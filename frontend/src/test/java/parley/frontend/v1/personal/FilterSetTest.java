@@ -65,12 +65,11 @@ class FilterSetTest {
           .as(text)
           .containsExactlyInAnyOrderElementsOf(
               keywords.stream()
-                  .filter(
-                      it ->
-                          text.matches(
-                              it.getWholeWord()
-                                  ? ".*\\b" + it.getText() + "\\b.*"
-                                  : ".*" + it.getText() + ".*"))
+                  .filter(it ->
+                      text.matches(
+                          it.getWholeWord()
+                              ? ".*\\b" + it.getText() + "\\b.*"
+                              : ".*" + it.getText() + ".*"))
                   .toList());
     }
   }

@@ -129,12 +129,11 @@ class PictureMethodsTest {
                     .getNotifications(0)
                     .getPost()));
     assertThat(shown)
-        .allSatisfy(
-            posts ->
-                assertThat(posts)
-                    .singleElement()
-                    .extracting(Post::getPicturesList)
-                    .isEqualTo(made.getPicturesList()));
+        .allSatisfy(posts ->
+            assertThat(posts)
+                .singleElement()
+                .extracting(Post::getPicturesList)
+                .isEqualTo(made.getPicturesList()));
     for (WatchStream stream : live) {
       runUntil(() -> !stream.posts().isEmpty());
       assertThat(stream.posts().get(0).getPicturesList()).isEqualTo(made.getPicturesList());
@@ -166,12 +165,11 @@ class PictureMethodsTest {
     store.setTime(NOW_MS + 20 * HOUR_MS);
     describe(dog, "my dog");
     store.setTime(NOW_MS + 25 * HOUR_MS);
-    runUntilAsserted(
-        () ->
-            assertRefused(
-                Status.Code.FAILED_PRECONDITION,
-                "the picture %d was not shown for a day".formatted(cat),
-                () -> post("ann", dog, cat)));
+    runUntilAsserted(() ->
+        assertRefused(
+            Status.Code.FAILED_PRECONDITION,
+            "the picture %d was not shown for a day".formatted(cat),
+            () -> post("ann", dog, cat)));
     assertThat(post("ann", dog, face).getPictures(0).getDescription()).isEqualTo("my dog");
     store.setTime(NOW_MS + 90 * HOUR_MS);
     assertThat(post("ann", dog).getPicturesCount()).as("a post shows it").isEqualTo(1);

@@ -274,10 +274,9 @@ class EditMethodTest {
             List.of("text: '%s' warning: 'w'".formatted("x".repeat(4_096)), "together"),
             List.of("pictures { id: 1 } ".repeat(5), "too many"),
             List.of("language: 'Deutsch!'", "ISO 639"))
-        .forEach(
-            wrong ->
-                assertRefused(
-                    Code.INVALID_ARGUMENT, wrong.get(1), () -> edit(ann, post, wrong.get(0))));
+        .forEach(wrong ->
+            assertRefused(
+                Code.INVALID_ARGUMENT, wrong.get(1), () -> edit(ann, post, wrong.get(0))));
   }
 
   @Test
@@ -286,21 +285,20 @@ class EditMethodTest {
       busy.store().createUsers("ann");
       ParleyClient ann = busy.parleyClient(1);
       long post = ann.post("ann", "", "id").getIndex();
-      runUntilAsserted(
-          () -> {
-            // A share only limits its user while somebody else posts little.
-            String modest = "user" + busy.store().index();
-            busy.store().createUsers(modest);
-            busy.store().post(modest, "");
-            List<ListenableFuture<Post>> calls =
-                IntStream.range(0, 10)
-                    .mapToObj(i -> request(post, "text: '%s %d'".formatted(modest, i)))
-                    .map(request -> ann.begin(getUpdatePostMethod(), request))
-                    .toList();
-            assertThat(calls)
-                .extracting(call -> String.valueOf(catchThrowable(finished(call)::get)))
-                .anyMatch(end -> end.contains("RESOURCE_EXHAUSTED: too many posts"));
-          });
+      runUntilAsserted(() -> {
+        // A share only limits its user while somebody else posts little.
+        String modest = "user" + busy.store().index();
+        busy.store().createUsers(modest);
+        busy.store().post(modest, "");
+        List<ListenableFuture<Post>> calls =
+            IntStream.range(0, 10)
+                .mapToObj(i -> request(post, "text: '%s %d'".formatted(modest, i)))
+                .map(request -> ann.begin(getUpdatePostMethod(), request))
+                .toList();
+        assertThat(calls)
+            .extracting(call -> String.valueOf(catchThrowable(finished(call)::get)))
+            .anyMatch(end -> end.contains("RESOURCE_EXHAUSTED: too many posts"));
+      });
     }
   }
 

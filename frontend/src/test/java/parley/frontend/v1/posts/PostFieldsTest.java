@@ -138,9 +138,8 @@ class PostFieldsTest {
     return ParleyClient.message(
         empty,
         empty.getDescriptorForType().getFields().stream()
-            .map(
-                field ->
-                    field.getName() + ": " + values.getOrDefault(field.getName(), anyValue(field)))
+            .map(field ->
+                field.getName() + ": " + values.getOrDefault(field.getName(), anyValue(field)))
             .collect(Collectors.joining(" ")));
   }
 

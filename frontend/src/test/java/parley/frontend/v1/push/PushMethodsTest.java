@@ -165,10 +165,8 @@ class PushMethodsTest {
             good + " policy: 'some'",
             "without a path",
             good + " origin: 'https://talk.example.org/home'")
-        .forEach(
-            (words, request) ->
-                assertRefused(
-                    INVALID_ARGUMENT, words, () -> bob.call(getSetPushMethod(), request)));
+        .forEach((words, request) ->
+            assertRefused(INVALID_ARGUMENT, words, () -> bob.call(getSetPushMethod(), request)));
 
     assertThat(store.index()).isEqualTo(before);
   }

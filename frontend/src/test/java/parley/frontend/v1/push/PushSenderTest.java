@@ -138,11 +138,10 @@ class PushSenderTest {
 
   /** Lets time pass in steps. A pause begins only when the sender has read the last answer. */
   private void passUntil(long stepMs, Callable<Boolean> condition) {
-    runUntil(
-        () -> {
-          pass(stepMs);
-          return condition.call();
-        });
+    runUntil(() -> {
+      pass(stepMs);
+      return condition.call();
+    });
   }
 
   private long mark() {
@@ -263,14 +262,13 @@ class PushSenderTest {
 
     List<Ring> rings = all.phone.runUntilRung(4);
     assertThat(rings)
-        .extracting(
-            ring ->
-                String.join(
-                    "|",
-                    ring.text("notification_type"),
-                    ring.text("title"),
-                    ring.text("body"),
-                    ring.headers().get("urgency")))
+        .extracting(ring ->
+            String.join(
+                "|",
+                ring.text("notification_type"),
+                ring.text("title"),
+                ring.text("body"),
+                ring.headers().get("urgency")))
         .containsExactly(
             "mention|alice mentioned you|spoiler|high",
             "favourite|alice liked your post|tea?|normal",
@@ -579,18 +577,16 @@ class PushSenderTest {
   void slowPushServiceGetsNoPostThatWasDeletedLongAgo() {
     Device bob = device("bob", ALL);
     // These come during the first round, so the second one reads all three.
-    bob.phone.beforeNextAnswer(
-        () -> {
-          mention("alice", "bob");
-          long deleted = post("alice", "oops", new More(0, "", List.of("bob"), ""));
-          mention("alice", "bob");
-          alice.post("alice", "the frontend has seen all three now", "1");
-          bob.phone.beforeNextAnswer(
-              () -> {
-                store.commit(new Command.RemovePost("alice", deleted));
-                passForTheFrontend(60_000);
-              });
-        });
+    bob.phone.beforeNextAnswer(() -> {
+      mention("alice", "bob");
+      long deleted = post("alice", "oops", new More(0, "", List.of("bob"), ""));
+      mention("alice", "bob");
+      alice.post("alice", "the frontend has seen all three now", "1");
+      bob.phone.beforeNextAnswer(() -> {
+        store.commit(new Command.RemovePost("alice", deleted));
+        passForTheFrontend(60_000);
+      });
+    });
 
     mention("alice", "bob");
 
@@ -606,10 +602,9 @@ class PushSenderTest {
     store.commit(new Command.AddToken("carol", ending));
     ParleyClient carol = cluster.parleyClient(1, "Bearer " + token.text());
     pass(ms + 1_000);
-    runUntilAsserted(
-        () ->
-            assertThatThrownBy(() -> carol.call(getGetPushMethod(), "user: 'carol'"))
-                .hasMessageStartingWith("UNAUTHENTICATED"));
+    runUntilAsserted(() ->
+        assertThatThrownBy(() -> carol.call(getGetPushMethod(), "user: 'carol'"))
+            .hasMessageStartingWith("UNAUTHENTICATED"));
   }
 
   @Test

@@ -22,10 +22,8 @@ class HandlersTest {
     client.follow("ann", "bob");
     cluster.store().holdCommits();
     var waiting =
-        Stream.generate(
-                () ->
-                    client.begin(
-                        ParleyGrpc.getFollowUserMethod(), "follower: 'bob' followee: 'ann'"))
+        Stream.generate(() ->
+                client.begin(ParleyGrpc.getFollowUserMethod(), "follower: 'bob' followee: 'ann'"))
             .limit(150)
             .toList();
     Future<?> invalid = client.begin(ParleyGrpc.getFollowUserMethod(), "");

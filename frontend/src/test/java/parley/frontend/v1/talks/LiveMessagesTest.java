@@ -234,10 +234,9 @@ class LiveMessagesTest {
     for (WatchStream watch : List.of(live, open(at(2, bob).client(), plain))) {
       all(watch);
       assertThat(watch.received())
-          .allMatch(
-              one ->
-                  one.getPost().getAuthor().equals("news")
-                      || one.toBuilder().clearCursor().build().getSerializedSize() == 0);
+          .allMatch(one ->
+              one.getPost().getAuthor().equals("news")
+                  || one.toBuilder().clearCursor().build().getSerializedSize() == 0);
     }
     store.post("news", "last");
     runUntil(() -> chat.texts().contains("last"));

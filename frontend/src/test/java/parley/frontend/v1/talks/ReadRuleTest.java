@@ -54,20 +54,17 @@ class ReadRuleTest {
     for (int step = 0; step < 60; step++) {
       String text = "text " + step;
       if (act(random, text)) {
-        streams.forEach(
-            (person, stream) -> {
-              List<Post> home =
-                  person
-                      .call(
-                          ParleyGrpc.getListHomeTimelineMethod(),
-                          "with_boosts: true page_size: 100")
-                      .getPostsList();
-              boolean isReturned = queried(person, home).contains(text);
-              assertThat(delivered(stream).contains(text))
-                  .as("%s gets %s live", person.name(), text)
-                  .isEqualTo(isReturned);
-              answers.add(isReturned);
-            });
+        streams.forEach((person, stream) -> {
+          List<Post> home =
+              person
+                  .call(ParleyGrpc.getListHomeTimelineMethod(), "with_boosts: true page_size: 100")
+                  .getPostsList();
+          boolean isReturned = queried(person, home).contains(text);
+          assertThat(delivered(stream).contains(text))
+              .as("%s gets %s live", person.name(), text)
+              .isEqualTo(isReturned);
+          answers.add(isReturned);
+        });
       }
     }
     assertThat(answers).hasSize(2);

@@ -195,21 +195,19 @@ class SendMessageTest {
             "ISO 639",
             "request_id: '1' people: 'bob' text: '%s'".formatted("x".repeat(70_000)),
             "too long")
-        .forEach(
-            (request, words) ->
-                assertRefused(Code.INVALID_ARGUMENT, words, () -> alice.send(request)));
+        .forEach((request, words) ->
+            assertRefused(Code.INVALID_ARGUMENT, words, () -> alice.send(request)));
   }
 
   @Test
   void aFullClusterRefusesOnlyNewTalks() {
     TalkMessage first = alice.write("Hi", "bob");
     store.fill();
-    runUntilAsserted(
-        () ->
-            assertRefused(
-                Code.FAILED_PRECONDITION,
-                "memory is full",
-                () -> alice.client().createUsers("new" + store.index())));
+    runUntilAsserted(() ->
+        assertRefused(
+            Code.FAILED_PRECONDITION,
+            "memory is full",
+            () -> alice.client().createUsers("new" + store.index())));
     assertRefused(Code.FAILED_PRECONDITION, "memory is full", () -> alice.write("New", "carol"));
     assertThat(alice.write("Again", "bob").getTalk()).isEqualTo(first.getTalk());
   }

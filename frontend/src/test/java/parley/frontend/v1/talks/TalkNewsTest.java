@@ -107,12 +107,11 @@ class TalkNewsTest {
 
   private static void awaitUnreadTalks(List<WatchStream> windows, int unread) {
     for (WatchStream window : windows) {
-      runUntilAsserted(
-          () ->
-              assertThat(window.inboxes())
-                  .last()
-                  .returns(unread, Inbox::getUnreadTalks)
-                  .returns(0, Inbox::getUnread));
+      runUntilAsserted(() ->
+          assertThat(window.inboxes())
+              .last()
+              .returns(unread, Inbox::getUnreadTalks)
+              .returns(0, Inbox::getUnread));
     }
   }
 
@@ -151,12 +150,11 @@ class TalkNewsTest {
     WatchStream window = window(2, "with_messages: true");
     awaitUnreadTalks(List.of(window), 0);
     bob.markRead(alice.write("Hi", "bob"));
-    runUntilAsserted(
-        () ->
-            assertThat(window.inboxes())
-                .hasSizeGreaterThan(1)
-                .last()
-                .returns(0, Inbox::getUnreadTalks));
+    runUntilAsserted(() ->
+        assertThat(window.inboxes())
+            .hasSizeGreaterThan(1)
+            .last()
+            .returns(0, Inbox::getUnreadTalks));
   }
 
   @Test

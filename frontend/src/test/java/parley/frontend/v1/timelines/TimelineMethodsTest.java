@@ -291,11 +291,10 @@ class TimelineMethodsTest {
     client.follow("reader", "ann");
     store.post("ann", "Hi");
     String mute = "user: 'reader' muted: 'ann' seconds: 3600";
-    runUntil(
-        () -> {
-          client.call(ParleyGrpc.getMuteUserMethod(), mute);
-          return muted().get(0).getMuteEndTime().getSeconds() >= NOW_MS / 1_000 + 3_600;
-        });
+    runUntil(() -> {
+      client.call(ParleyGrpc.getMuteUserMethod(), mute);
+      return muted().get(0).getMuteEndTime().getSeconds() >= NOW_MS / 1_000 + 3_600;
+    });
     assertThat(home("", "").getPostsList()).isEmpty();
     store.setTime(NOW_MS + 4_000_000);
     runUntil(() -> home("", "").getPostsCount() == 1);

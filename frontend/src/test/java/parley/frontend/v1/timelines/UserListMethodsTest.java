@@ -73,10 +73,8 @@ class UserListMethodsTest {
   private static List<String> live(WatchStream watch, String id) {
     settle();
     return watch.received().stream()
-        .filter(
-            it ->
-                it.hasPost()
-                    && (id.isEmpty() ? !it.getOnlyInLists() : it.getListsList().contains(id)))
+        .filter(it ->
+            it.hasPost() && (id.isEmpty() ? !it.getOnlyInLists() : it.getListsList().contains(id)))
         .map(it -> it.getPost().getText())
         .toList();
   }
@@ -217,9 +215,8 @@ class UserListMethodsTest {
             request(id, ""),
             ParleyGrpc.getListHomeTimelineMethod(),
             "user: 'reader' list: '%s'".formatted(id))
-        .forEach(
-            (method, request) ->
-                assertRefused(
-                    Status.Code.PERMISSION_DENIED, "reader", () -> other.call(method, request)));
+        .forEach((method, request) ->
+            assertRefused(
+                Status.Code.PERMISSION_DENIED, "reader", () -> other.call(method, request)));
   }
 }

@@ -50,10 +50,8 @@ public record DestinationAddress(String place, Map<String, String> credentials) 
   public DestinationAddress {
     credentials =
         credentials.entrySet().stream()
-            .filter(
-                variable ->
-                    CREDENTIAL.matcher(variable.getKey()).matches()
-                        && !variable.getValue().isEmpty())
+            .filter(variable ->
+                CREDENTIAL.matcher(variable.getKey()).matches() && !variable.getValue().isEmpty())
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 

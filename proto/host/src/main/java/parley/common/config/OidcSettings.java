@@ -90,11 +90,9 @@ public record OidcSettings(
           .add(parts.group("value"));
     }
     Map<String, ClaimRule> rules = new TreeMap<>();
-    values.forEach(
-        (group, own) ->
-            rules.put(
-                group,
-                new ClaimRule(pairs.orElseThrow().claim(), Collections.unmodifiableSet(own))));
+    values.forEach((group, own) ->
+        rules.put(
+            group, new ClaimRule(pairs.orElseThrow().claim(), Collections.unmodifiableSet(own))));
     return Collections.unmodifiableMap(rules);
   }
 

@@ -31,11 +31,10 @@ public record BackupControl(Path host) {
    */
   public Closeable lock() throws IOException {
     return tryLock(LOCK_WAIT)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "another process has used the backup folder for %d minutes; check its disk"
-                        .formatted(LOCK_WAIT.toMinutes())));
+        .orElseThrow(() ->
+            new IOException(
+                "another process has used the backup folder for %d minutes; check its disk"
+                    .formatted(LOCK_WAIT.toMinutes())));
   }
 
   /** Does the same, but returns empty after a timeout. */

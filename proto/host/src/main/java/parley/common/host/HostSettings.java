@@ -152,12 +152,11 @@ public record HostSettings(long backupEra, Map<Integer, Map<String, String>> byH
     Map<String, String> lost = new TreeMap<>(byHost.getOrDefault(host, Map.of()));
     lost.replace(FOLDER, "", BackupSettings.OFF);
     next.perHost()
-        .forEach(
-            (key, value) -> {
-              if (!value.equals(Settings.HIDDEN)) {
-                lost.remove(key, value);
-              }
-            });
+        .forEach((key, value) -> {
+          if (!value.equals(Settings.HIDDEN)) {
+            lost.remove(key, value);
+          }
+        });
     return lost;
   }
 }

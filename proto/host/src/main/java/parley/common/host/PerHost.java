@@ -53,13 +53,12 @@ public final class PerHost<A, T> implements AutoCloseable {
         close.accept(connections.remove(host));
       }
     }
-    wanted.forEach(
-        (host, address) -> {
-          if (!opened.containsKey(host)) {
-            connections.put(host, open.apply(host, address));
-            opened.put(host, address);
-          }
-        });
+    wanted.forEach((host, address) -> {
+      if (!opened.containsKey(host)) {
+        connections.put(host, open.apply(host, address));
+        opened.put(host, address);
+      }
+    });
   }
 
   /** Closes all connections for good. */

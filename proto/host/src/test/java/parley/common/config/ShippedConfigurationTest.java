@@ -60,12 +60,11 @@ class ShippedConfigurationTest {
     Files.writeString(bare.resolve("zoo.cfg"), "server.1=192.0.2.1:2888:3888\n");
     Map<String, String> defaults = ClusterConfig.load(bare).zooKeeperProperties();
     assertThat(defaults.keySet()).contains("tickTime", "syncLimit");
-    defaults.forEach(
-        (key, value) -> {
-          if (!key.startsWith("server.")) {
-            assertThat(shipped).containsEntry(key, value);
-          }
-        });
+    defaults.forEach((key, value) -> {
+      if (!key.startsWith("server.")) {
+        assertThat(shipped).containsEntry(key, value);
+      }
+    });
   }
 
   @Test

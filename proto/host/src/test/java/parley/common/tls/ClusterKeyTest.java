@@ -125,14 +125,13 @@ class ClusterKeyTest {
                 .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       listening.setNeedClientAuth(true);
       CompletableFuture<Void> served =
-          CompletableFuture.runAsync(
-              () -> {
-                try (SSLSocket accepted = (SSLSocket) listening.accept()) {
-                  accepted.getOutputStream().write(1);
-                } catch (IOException refused) {
-                  throw new IllegalStateException(refused);
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try (SSLSocket accepted = (SSLSocket) listening.accept()) {
+              accepted.getOutputStream().write(1);
+            } catch (IOException refused) {
+              throw new IllegalStateException(refused);
+            }
+          });
       try (SSLSocket socket =
           (SSLSocket)
               client

@@ -59,10 +59,8 @@ class HostAddressesTest {
     InetAddress from = address(client);
     try (HostAddresses hosts = new HostAddresses(config)) {
       return Stream.of(ports)
-          .filter(
-              port ->
-                  hosts.admitClient(
-                      config.settings(), from, new InetSocketAddress("192.0.2.1", port)))
+          .filter(port ->
+              hosts.admitClient(config.settings(), from, new InetSocketAddress("192.0.2.1", port)))
           .toList();
     }
   }
@@ -86,15 +84,14 @@ class HostAddressesTest {
   void nobodyWaitsForANameServiceThatHangs() throws Exception {
     CountDownLatch answers = new CountDownLatch(1);
     try (HostAddresses hosts =
-        of(
-            name -> {
-              try {
-                answers.await();
-              } catch (InterruptedException e) {
-                throw new UnknownHostException(name);
-              }
-              return addresses("192.0.2.1");
-            })) {
+        of(name -> {
+          try {
+            answers.await();
+          } catch (InterruptedException e) {
+            throw new UnknownHostException(name);
+          }
+          return addresses("192.0.2.1");
+        })) {
       assertThat(hosts.include(address("192.0.2.1"))).isFalse();
       answers.countDown();
       await().until(() -> hosts.include(address("192.0.2.1")));
@@ -107,14 +104,13 @@ class HostAddressesTest {
   void withoutANameServiceTheLastAddressesHold() throws Exception {
     AtomicReference<CountDownLatch> failures = new AtomicReference<>();
     try (HostAddresses hosts =
-        of(
-            name -> {
-              if (failures.get() != null) {
-                failures.get().countDown();
-                throw new UnknownHostException(name);
-              }
-              return addresses("192.0.2.1");
-            })) {
+        of(name -> {
+          if (failures.get() != null) {
+            failures.get().countDown();
+            throw new UnknownHostException(name);
+          }
+          return addresses("192.0.2.1");
+        })) {
       await().until(() -> hosts.include(address("192.0.2.1")));
       failures.set(new CountDownLatch(2));
       failures.get().await();

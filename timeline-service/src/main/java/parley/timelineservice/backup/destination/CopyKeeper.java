@@ -90,10 +90,8 @@ final class CopyKeeper {
       }
     }
     if (checksDaily && !progress.get().getCheckedDay().equals(source.day())) {
-      progress.update(
-          next ->
-              next.setCheckedDay(source.day())
-                  .setPartsDue(Math.min(PARTS, next.getPartsDue() + 1)));
+      progress.update(next ->
+          next.setCheckedDay(source.day()).setPartsDue(Math.min(PARTS, next.getPartsDue() + 1)));
     }
     return present;
   }

@@ -90,10 +90,8 @@ record DeletionRule(BackupCopy own, Set<String> community, Predicate<BackupCopy>
   List<BackupCopy> deletable(List<BackupCopy> present, Map<String, Age> ages) {
     return present.stream()
         .filter(copy -> present.contains(own) && !copy.equals(own))
-        .filter(
-            copy ->
-                ages.getOrDefault(copy.name(), Age.getDefaultInstance()).getExpired()
-                    || contains(copy))
+        .filter(copy ->
+            ages.getOrDefault(copy.name(), Age.getDefaultInstance()).getExpired() || contains(copy))
         .sorted(BackupCopy.ORDER)
         .toList();
   }

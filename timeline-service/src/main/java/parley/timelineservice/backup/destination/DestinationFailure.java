@@ -79,10 +79,9 @@ final class DestinationFailure extends IOException {
 
     static Reason of(int status, String output) {
       return Stream.of(values())
-          .filter(
-              reason ->
-                  status != 0 && status == reason.status
-                      || Pattern.compile("(?i)" + reason.pattern).matcher(output).find())
+          .filter(reason ->
+              status != 0 && status == reason.status
+                  || Pattern.compile("(?i)" + reason.pattern).matcher(output).find())
           .findFirst()
           .orElseThrow();
     }

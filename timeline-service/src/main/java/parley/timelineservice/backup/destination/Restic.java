@@ -46,11 +46,10 @@ final class Restic {
       return DAMAGED_FILE
           .matcher(output)
           .results()
-          .map(
-              id ->
-                  id.group(1) == null
-                      ? "snapshots/%s*".formatted(id.group(2))
-                      : "data/%.2s/%<s".formatted(id.group(1)))
+          .map(id ->
+              id.group(1) == null
+                  ? "snapshots/%s*".formatted(id.group(2))
+                  : "data/%.2s/%<s".formatted(id.group(1)))
           .distinct()
           .toList();
     }
@@ -94,10 +93,8 @@ final class Restic {
         new ArrayList<>(List.of("restic", "--quiet", "--cache-dir=" + cache.resolve("restic")));
     address
         .sshServer()
-        .ifPresent(
-            server ->
-                command.add(
-                    "--option=sftp.command=ssh %s %s -s sftp".formatted(SSH_OPTIONS, server)));
+        .ifPresent(server ->
+            command.add("--option=sftp.command=ssh %s %s -s sftp".formatted(SSH_OPTIONS, server)));
     // Version 0.14 of restic ignores the variable.
     if (address.credentials().containsKey(DestinationAddress.AUTHORITY)) {
       command.add("--cacert=" + address.credentials().get(DestinationAddress.AUTHORITY));

@@ -201,12 +201,11 @@ final class ResticDestination implements Destination {
   /** Returns the snapshots of a copy and of its predecessors, from new to old. */
   private List<Snapshot> branchUpTo(BackupCopy last) throws IOException, InterruptedException {
     return snapshots().stream()
-        .filter(
-            it ->
-                it.copy()
-                    .filter(copy -> copy.name().equals(last.name()))
-                    .filter(copy -> BackupCopy.ORDER.compare(copy, last) <= 0)
-                    .isPresent())
+        .filter(it ->
+            it.copy()
+                .filter(copy -> copy.name().equals(last.name()))
+                .filter(copy -> BackupCopy.ORDER.compare(copy, last) <= 0)
+                .isPresent())
         .sorted(
             Comparator.comparing((Snapshot it) -> it.copy().orElseThrow(), BackupCopy.ORDER)
                 .thenComparing(it -> OffsetDateTime.parse(it.time()))

@@ -164,11 +164,10 @@ public final class BackupFile implements Backup {
       compress(
           start.toByteArray(),
           to ->
-              log.copyTo(
-                  slots -> {
-                    summary.onSlots(slots);
-                    to.onSlots(slots);
-                  }),
+              log.copyTo(slots -> {
+                summary.onSlots(slots);
+                to.onSlots(slots);
+              }),
           out,
           header.toBuilder());
     } catch (IOException e) {
@@ -230,14 +229,13 @@ public final class BackupFile implements Backup {
       throws IOException {
     GzipMember out = new GzipMember(to, Deflater.DEFAULT_COMPRESSION);
     out.write(start);
-    log.copyTo(
-        slots -> {
-          // One large write costs the compressor less than many small ones.
-          ByteArrayOutputStream chunk = new ByteArrayOutputStream(slots.getSerializedSize() + 5);
-          (kind == Kind.WITH_SECRETS ? slots : withoutSecrets(slots)).writeDelimitedTo(chunk);
-          chunk.writeTo(out);
-          end.setLastSlot(end.getLastSlot() + slots.getSlotsCount()).setLogHash(slots.getLogHash());
-        });
+    log.copyTo(slots -> {
+      // One large write costs the compressor less than many small ones.
+      ByteArrayOutputStream chunk = new ByteArrayOutputStream(slots.getSerializedSize() + 5);
+      (kind == Kind.WITH_SECRETS ? slots : withoutSecrets(slots)).writeDelimitedTo(chunk);
+      chunk.writeTo(out);
+      end.setLastSlot(end.getLastSlot() + slots.getSlotsCount()).setLogHash(slots.getLogHash());
+    });
     out.close(); // Not after a failure, because the member would look complete.
   }
 

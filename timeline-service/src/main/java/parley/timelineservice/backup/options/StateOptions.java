@@ -113,10 +113,9 @@ public final class StateOptions {
               .filter(name -> name.matches("(.*-)?host\\d+"))
               .sorted()
               .findFirst()
-              .map(
-                  host ->
-                      "%s holds the folders of hosts; name one, such as %s"
-                          .formatted(folder, folder.resolve(host)))
+              .map(host ->
+                  "%s holds the folders of hosts; name one, such as %s"
+                      .formatted(folder, folder.resolve(host)))
               .orElse(
                   folder
                       + " is a folder without daily backups; name a file in it, or a host's backup"
@@ -178,13 +177,11 @@ public final class StateOptions {
     }
     String chosen = histories.isEmpty() ? "" : chooseHistory(histories, out);
     return all.stream()
-        .filter(
-            backup ->
-                backup.anyHeader().stream()
-                    .allMatch(
-                        header ->
-                            BackupCopy.historyName(header.getCluster()).equals(chosen)
-                                && RestoreReceipt.momentMs(header) <= untilMs))
+        .filter(backup ->
+            backup.anyHeader().stream()
+                .allMatch(header ->
+                    BackupCopy.historyName(header.getCluster()).equals(chosen)
+                        && RestoreReceipt.momentMs(header) <= untilMs))
         .toList();
   }
 

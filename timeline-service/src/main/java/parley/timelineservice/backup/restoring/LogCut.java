@@ -42,19 +42,18 @@ final class LogCut {
   BackupFile.Log of(BackupFile.Log whole) {
     return to -> {
       LogSummary.Builder summary = new LogSummary.Builder();
-      whole.copyTo(
-          chunk -> {
-            var kept = chunk.toBuilder().clearSlots().clearLogHash().setUpToSlot(firstDropped - 1);
-            for (LogSlot slot : chunk.getSlotsList()) {
-              if (slot.getSlot() < firstDropped) {
-                kept.addSlots(slot);
-              } else {
-                count(slot);
-              }
-            }
-            summary.onSlots(kept.build());
-            to.onSlots(kept.build());
-          });
+      whole.copyTo(chunk -> {
+        var kept = chunk.toBuilder().clearSlots().clearLogHash().setUpToSlot(firstDropped - 1);
+        for (LogSlot slot : chunk.getSlotsList()) {
+          if (slot.getSlot() < firstDropped) {
+            kept.addSlots(slot);
+          } else {
+            count(slot);
+          }
+        }
+        summary.onSlots(kept.build());
+        to.onSlots(kept.build());
+      });
       // A host that was catching up has its peer's erasures.
       LostValues lost = summary.lost();
       if (lost.isTorn()) {

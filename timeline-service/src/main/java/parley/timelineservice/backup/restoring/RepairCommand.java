@@ -71,12 +71,11 @@ public final class RepairCommand implements Callable<Integer> {
   private void copyTo(BatchRepair.BatchReceiver to) throws IOException {
     BackupFile backup = new BackupFile(file);
     try {
-      backup.read(
-          slots -> {
-            for (LogSlot slot : slots.getSlotsList()) {
-              to.onBatch(slot.getSlot(), slot.getEntries().toByteArray());
-            }
-          });
+      backup.read(slots -> {
+        for (LogSlot slot : slots.getSlotsList()) {
+          to.onBatch(slot.getSlot(), slot.getEntries().toByteArray());
+        }
+      });
     } catch (MalformedEntries e) {
       throw backup.damaged(e.getMessage());
     }

@@ -84,10 +84,9 @@ public final class BackupFolder {
   public Optional<BackupBase> base(long cluster) throws IOException {
     return control
         .base()
-        .filter(
-            base ->
-                base.getHeader().getCluster() == cluster
-                    && path.equals(Path.of(base.getPath()).getParent()));
+        .filter(base ->
+            base.getHeader().getCluster() == cluster
+                && path.equals(Path.of(base.getPath()).getParent()));
   }
 
   /**
@@ -167,9 +166,8 @@ public final class BackupFolder {
     FullBackup full = FullBackup.of(base);
     BackupHeader previous =
         full.tip(base.getHeader())
-            .orElseThrow(
-                () ->
-                    new IOException("an increment is missing or damaged in " + full.increments()));
+            .orElseThrow(() ->
+                new IOException("an increment is missing or damaged in " + full.increments()));
     int number = full.incrementCount() + 1;
     if (number == 1) {
       FileTrees.createPrivate(full.increments());

@@ -45,13 +45,12 @@ public final class ProgressTracker {
     lasting
         .keySet()
         .retainAll(hasDestination ? Set.of(BackupLag.CHECK, BackupLag.OWN_STORAGE) : Set.of());
-    update(
-        next ->
-            next.clearWarnings()
-                .putAllWarnings(lasting)
-                .clearNotice()
-                .setIncrementSeconds(settings.incrementSeconds())
-                .setHasDestination(hasDestination));
+    update(next ->
+        next.clearWarnings()
+            .putAllWarnings(lasting)
+            .clearNotice()
+            .setIncrementSeconds(settings.incrementSeconds())
+            .setHasDestination(hasDestination));
     if (settings.keepsOnlyLastSnapshot()) {
       warn(
           "command",
@@ -79,19 +78,17 @@ public final class ProgressTracker {
 
   /** Takes the last slot in the backup folder, which falls if increments are lost. */
   void onSaved(long slot) {
-    update(
-        next -> {
-          if (slot > next.getSavedSlot()) {
-            next.setWaitingMs(oldest(next.getWaitingMs(), next.getUnsavedMs())).clearUnsavedMs();
-          }
-          next.setSavedSlot(slot);
-        });
+    update(next -> {
+      if (slot > next.getSavedSlot()) {
+        next.setWaitingMs(oldest(next.getWaitingMs(), next.getUnsavedMs())).clearUnsavedMs();
+      }
+      next.setSavedSlot(slot);
+    });
   }
 
   public void onCopyBegun() {
-    update(
-        next ->
-            next.setCopyingMs(oldest(next.getCopyingMs(), next.getWaitingMs())).clearWaitingMs());
+    update(next ->
+        next.setCopyingMs(oldest(next.getCopyingMs(), next.getWaitingMs())).clearWaitingMs());
   }
 
   public void onCopied(String name) {
@@ -104,26 +101,24 @@ public final class ProgressTracker {
 
   /** Counts a new success of {@code backup.command} as a copy, unless there is a destination. */
   void onDailyBackups(BackupState state) {
-    update(
-        next -> {
-          if (state.hasCommand()
-              && !next.getHasDestination()
-              && state.completeMs() != 0
-              && state.completeMs() != next.getCommandMs()) {
-            next.setCommandMs(state.completeMs()).clearWaitingMs().clearCopyingMs();
-          }
-        });
+    update(next -> {
+      if (state.hasCommand()
+          && !next.getHasDestination()
+          && state.completeMs() != 0
+          && state.completeMs() != next.getCommandMs()) {
+        next.setCommandMs(state.completeMs()).clearWaitingMs().clearCopyingMs();
+      }
+    });
   }
 
   /** Sets the warning about a topic; empty ends it. Anybody may read it. */
   public void warn(String topic, String line) {
-    update(
-        next -> {
-          next.removeWarnings(topic);
-          if (!line.isEmpty()) {
-            next.putWarnings(topic, line);
-          }
-        });
+    update(next -> {
+      next.removeWarnings(topic);
+      if (!line.isEmpty()) {
+        next.putWarnings(topic, line);
+      }
+    });
   }
 
   private static long oldest(long earlierMs, long laterMs) {

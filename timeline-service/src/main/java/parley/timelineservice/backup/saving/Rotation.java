@@ -49,13 +49,10 @@ public final class Rotation {
         FullBackup.newestFirst(added.file().getParent()).stream()
             .filter(backup -> !backup.equals(added))
             .map(backup -> new Kept(backup, backup.anyHeader()))
-            .filter(
-                each ->
-                    each.header().stream()
-                        .allMatch(
-                            other ->
-                                lineage(header)
-                                    .contains(BackupCopy.historyName(other.getCluster()))))
+            .filter(each ->
+                each.header().stream()
+                    .allMatch(other ->
+                        lineage(header).contains(BackupCopy.historyName(other.getCluster()))))
             .toList();
     kept =
         retained(
@@ -106,15 +103,13 @@ public final class Rotation {
       byDay.computeIfAbsent(backup.dayOfCluster(), day -> new ArrayList<>()).add(backup);
     }
     return byDay.values().stream()
-        .flatMap(
-            day ->
-                IntStream.range(0, day.size())
-                    .filter(
-                        i ->
-                            i == 0
-                                || i == day.size() - 1
-                                || day.get(i).logFormat() != day.get(i - 1).logFormat())
-                    .mapToObj(day::get))
+        .flatMap(day ->
+            IntStream.range(0, day.size())
+                .filter(i ->
+                    i == 0
+                        || i == day.size() - 1
+                        || day.get(i).logFormat() != day.get(i - 1).logFormat())
+                .mapToObj(day::get))
         .sorted(Comparator.comparingLong((Kept kept) -> kept.backup().number()).reversed())
         .toList();
   }

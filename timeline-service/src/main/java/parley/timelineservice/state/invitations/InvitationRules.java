@@ -111,11 +111,10 @@ public record InvitationRules(
   public Optional<List<Change>> used(Command.Joining joining, Context at) {
     return invitations
         .of(joining)
-        .map(
-            one ->
-                at.format() < EntryCodec.MODERATION_FORMAT && one.hasOnePlaceLeft()
-                    ? without(List.of(one))
-                    : at.inForce());
+        .map(one ->
+            at.format() < EntryCodec.MODERATION_FORMAT && one.hasOnePlaceLeft()
+                ? without(List.of(one))
+                : at.inForce());
   }
 
   /** Ends the invitations by a user and for a user. */

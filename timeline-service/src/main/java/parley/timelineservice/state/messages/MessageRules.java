@@ -33,12 +33,11 @@ public record MessageRules(
   public Rule of(Command.TalkMessage message, Context at) {
     int author = users.id(message.author());
     return Rule.of(() -> judge(message, author), () -> seats(message, author, at.index()))
-        .thenTally(
-            () -> {
-              if (message.key().writer() != 0) {
-                posts.posts().writers().take(author, message.key(), at.index());
-              }
-            });
+        .thenTally(() -> {
+          if (message.key().writer() != 0) {
+            posts.posts().writers().take(author, message.key(), at.index());
+          }
+        });
   }
 
   /**

@@ -56,15 +56,14 @@ public record PostRules(
   private Rule ofPost(String author, Command.PostKey key, long parent, Context at) {
     int id = users.id(author);
     return Rule.of(() -> judgePost(id, author, key, parent, at), () -> erased(key.scheduled()))
-        .thenTally(
-            () -> {
-              if (at.group().isNone()) {
-                posts.publish(id);
-              }
-              if (key.scheduled() == 0 && key.writer() != 0) {
-                posts.writers().take(id, key, at.index());
-              }
-            });
+        .thenTally(() -> {
+          if (at.group().isNone()) {
+            posts.publish(id);
+          }
+          if (key.scheduled() == 0 && key.writer() != 0) {
+            posts.writers().take(id, key, at.index());
+          }
+        });
   }
 
   /** Judges the key first, so that a retry finds a post from before posts were reserved. */
@@ -125,12 +124,11 @@ public record PostRules(
                         ? List.of(new Change.TextRemoved(remove.index()))
                         : removedWithPictures(remove.index()),
                     remove.expiredBy() == 0 ? List.of() : sheets.released(remove.index())))
-        .thenTally(
-            () -> {
-              if (at.group().isNone()) {
-                posts.add(users.id(remove.author()), -1);
-              }
-            });
+        .thenTally(() -> {
+          if (at.group().isNone()) {
+            posts.add(users.id(remove.author()), -1);
+          }
+        });
   }
 
   /**
@@ -159,12 +157,9 @@ public record PostRules(
   }
 
   public Rule of(Command.AddPicture add, Context at) {
-    return Rule.of(
-        () ->
-            users.require(
-                add.name(),
-                add.again() == 0 || removable.has(add.again(), at),
-                Outcome.NO_SUCH_POST));
+    return Rule.of(() ->
+        users.require(
+            add.name(), add.again() == 0 || removable.has(add.again(), at), Outcome.NO_SUCH_POST));
   }
 
   public Rule of(Command.RemovePicture remove, Context at) {

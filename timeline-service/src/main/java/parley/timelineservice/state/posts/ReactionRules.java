@@ -63,11 +63,10 @@ public record ReactionRules(Users users, Accounts accounts, Writers keys, Remova
     return once(
         end,
         at,
-        Rule.of(
-            () ->
-                users.has(end.author()) && removable.has(end.index(), at)
-                    ? keys.judge(users.id(end.author()), end.key())
-                    : Outcome.NO_SUCH_POST));
+        Rule.of(() ->
+            users.has(end.author()) && removable.has(end.index(), at)
+                ? keys.judge(users.id(end.author()), end.key())
+                : Outcome.NO_SUCH_POST));
   }
 
   private Rule once(Command.Once command, Context at, Rule rule) {

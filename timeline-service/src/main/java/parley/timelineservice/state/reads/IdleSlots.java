@@ -36,9 +36,7 @@ public record IdleSlots(TimelineReads reads) {
   private static boolean isIdle(TimelineReads.Slot slot) {
     return EntryCodec.decode(slot.entries()).stream()
         .map(Entry::command)
-        .allMatch(
-            command ->
-                command instanceof Command.Register
-                    || command instanceof Command.SetRetentionClock);
+        .allMatch(command ->
+            command instanceof Command.Register || command instanceof Command.SetRetentionClock);
   }
 }

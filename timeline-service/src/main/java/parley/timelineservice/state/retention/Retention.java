@@ -193,21 +193,19 @@ public final class Retention {
   private synchronized Runnable begin(Rule rule) {
     byGroup.put(rule.group().id(), rule);
     byIndex.put(rule.index(), rule);
-    return locked(
-        () -> {
-          byGroup.remove(rule.group().id(), rule);
-          byIndex.remove(rule.index());
-        });
+    return locked(() -> {
+      byGroup.remove(rule.group().id(), rule);
+      byIndex.remove(rule.index());
+    });
   }
 
   private synchronized Runnable begin(Clock next) {
     clock = next;
     start = next.last().replaces() == 0 ? next : start;
-    return locked(
-        () -> {
-          clock = clock.equals(next) ? Clock.NONE : clock;
-          start = start.equals(next) ? Clock.NONE : start;
-        });
+    return locked(() -> {
+      clock = clock.equals(next) ? Clock.NONE : clock;
+      start = start.equals(next) ? Clock.NONE : start;
+    });
   }
 
   private synchronized Runnable begin(long index, Command.MarkExpired command) {
@@ -224,11 +222,10 @@ public final class Retention {
   public synchronized Runnable begin(PendingDeletion deletion) {
     deletions.put(deletion.index(), deletion);
     deletionsByName.put(deletion.name(), deletion);
-    return locked(
-        () -> {
-          deletions.remove(deletion.index());
-          deletionsByName.remove(deletion.name(), deletion);
-        });
+    return locked(() -> {
+      deletions.remove(deletion.index());
+      deletionsByName.remove(deletion.name(), deletion);
+    });
   }
 
   public synchronized Runnable beginErasure(long index, String name) {

@@ -114,14 +114,11 @@ public record SheetRules(Users users, Accounts accounts, Blocks blocks, Posts po
       return Rule.of(() -> Outcome.DONE);
     }
     return Rule.of(() -> judge(step), () -> changes(step, at))
-        .thenTally(
-            () -> {
-              if (step.is(KindCase.CLOSE)) {
-                posts
-                    .reactions()
-                    .take(users.id(step.author()), closingKey(step.index()), at.index());
-              }
-            });
+        .thenTally(() -> {
+          if (step.is(KindCase.CLOSE)) {
+            posts.reactions().take(users.id(step.author()), closingKey(step.index()), at.index());
+          }
+        });
   }
 
   private List<Change> changes(Step step, Context at) {

@@ -259,11 +259,10 @@ public final class Sheets {
     NavigableSet<Long> newest = new TreeSet<>(byUser.getOrDefault(user, Map.of()).keySet());
     Stream.concat(Stream.of(user).map(byAuthor::get), groups.stream().map(byGroup::get))
         .filter(Objects::nonNull)
-        .forEach(
-            posts ->
-                Stream.iterate(posts.last(), Objects::nonNull, posts::lower)
-                    .limit(limit)
-                    .forEach(newest::add));
+        .forEach(posts ->
+            Stream.iterate(posts.last(), Objects::nonNull, posts::lower)
+                .limit(limit)
+                .forEach(newest::add));
     return newest.descendingSet().stream().limit(limit).toList();
   }
 

@@ -142,9 +142,8 @@ public record Account(
   public Account promoted() {
     return withTokens(
         tokens.stream()
-            .filter(
-                it ->
-                    it.renewalIndex() == 0 || it.token().expiresMs() <= it.token().officialEndMs())
+            .filter(it ->
+                it.renewalIndex() == 0 || it.token().expiresMs() <= it.token().officialEndMs())
             .toList());
   }
 

@@ -202,12 +202,11 @@ public final class BatchRepair {
   private SortedSet<String> lostSecrets() {
     LastingCommands lasting = new LastingCommands(state.community(), state.removals());
     SortedSet<String> users = new TreeSet<>();
-    secretsByIndex.forEach(
-        (index, command) -> {
-          if (!command.user().isEmpty() && lasting.has(index, command)) {
-            users.add(command.user());
-          }
-        });
+    secretsByIndex.forEach((index, command) -> {
+      if (!command.user().isEmpty() && lasting.has(index, command)) {
+        users.add(command.user());
+      }
+    });
     return users;
   }
 

@@ -396,13 +396,12 @@ public final class DatabaseFile {
     }
     return obstacle(e)
         .map(why -> new StorageFailure(why, e))
-        .orElseGet(
-            () ->
-                new StorageFailure(
-                    StorageFailure.Damage.STATE,
-                    "the database file %s is damaged or cannot be read (%s)"
-                        .formatted(path(), firstLine(e)),
-                    e));
+        .orElseGet(() ->
+            new StorageFailure(
+                StorageFailure.Damage.STATE,
+                "the database file %s is damaged or cannot be read (%s)"
+                    .formatted(path(), firstLine(e)),
+                e));
   }
 
   /** Does the same for an error while writing. The file is then most likely undamaged. */

@@ -420,9 +420,8 @@ public final class ReplicaDatabase implements AutoCloseable {
   private Stream<Optional<Entry>> commandsFrom(long index) {
     return damage()
         .skipping(() -> effectiveSlots(index, true, REBUILD_BYTES))
-        .map(
-            slots ->
-                slots.stream().flatMap(this::commandsOf).skip(index - slots.get(0).firstIndex()))
+        .map(slots ->
+            slots.stream().flatMap(this::commandsOf).skip(index - slots.get(0).firstIndex()))
         .orElseGet(() -> Stream.of(commandAt(index)));
   }
 
@@ -430,20 +429,17 @@ public final class ReplicaDatabase implements AutoCloseable {
     return damage()
         .skipping(() -> readConnections.read(c -> new EditedTexts(c, entries).entries(slot)))
         .map(all -> all.stream().map(Optional::of))
-        .orElseGet(
-            () ->
-                LongStream.rangeClosed(slot.firstIndex(), slot.lastIndex())
-                    .mapToObj(this::commandAt));
+        .orElseGet(() ->
+            LongStream.rangeClosed(slot.firstIndex(), slot.lastIndex()).mapToObj(this::commandAt));
   }
 
   /** Reads one command near damage. It may be intact although its batch is not. */
   private Optional<Entry> commandAt(long index) {
     return damage()
-        .skipping(
-            () -> {
-              EffectiveSlot slot = around(index);
-              return readConnections.read(c -> new EditedTexts(c, entries).entryAt(slot, index));
-            });
+        .skipping(() -> {
+          EffectiveSlot slot = around(index);
+          return readConnections.read(c -> new EditedTexts(c, entries).entryAt(slot, index));
+        });
   }
 
   /** Returns the running hash after the slot that ends at this index; empty if none does. */

@@ -98,15 +98,12 @@ final class StateReader implements AutoCloseable {
 
   private static Future<?> beginFollows(Connection connection, StateMachine state) {
     FutureTask<Void> task =
-        new FutureTask<>(
-            () -> {
-              Sql.forEach(
-                  connection,
-                  FolloweesTable.ALL,
-                  row -> FolloweesTable.restore(row, state.restorer()));
-              state.finishFollows();
-              return null;
-            });
+        new FutureTask<>(() -> {
+          Sql.forEach(
+              connection, FolloweesTable.ALL, row -> FolloweesTable.restore(row, state.restorer()));
+          state.finishFollows();
+          return null;
+        });
     new Thread(task, "follows").start();
     return task;
   }

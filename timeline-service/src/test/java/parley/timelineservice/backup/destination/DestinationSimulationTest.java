@@ -194,10 +194,9 @@ class DestinationSimulationTest {
     private void remove(BackupCopy copy) {
       List<Long> log = stored.remove(copy);
       if (stored.entrySet().stream()
-          .anyMatch(
-              other ->
-                  other.getKey().history().equals(copy.history())
-                      && startsWith(other.getValue(), log))) {
+          .anyMatch(other ->
+              other.getKey().history().equals(copy.history())
+                  && startsWith(other.getValue(), log))) {
         note("contained");
         return;
       }

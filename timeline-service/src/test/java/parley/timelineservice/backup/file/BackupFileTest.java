@@ -158,10 +158,9 @@ class BackupFileTest {
           Files.write(file, new byte[(int) Files.size(file)], StandardOpenOption.WRITE);
           to.onSlots(LogSlots.newBuilder().addSlots(LogSlot.getDefaultInstance()).build());
         };
-    assertThatThrownBy(
-            () ->
-                backup.writeAndCheck(
-                    BackupHeader.getDefaultInstance(), corruptedOnDisk, BackupFile::scan))
+    assertThatThrownBy(() ->
+            backup.writeAndCheck(
+                BackupHeader.getDefaultInstance(), corruptedOnDisk, BackupFile::scan))
         .hasMessageContaining("damaged");
     assertThat(folder).isEmptyDirectory();
   }

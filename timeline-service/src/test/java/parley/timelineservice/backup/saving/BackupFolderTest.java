@@ -96,10 +96,9 @@ class BackupFolderTest {
     try (Stream<Path> all = Files.walk(path)) {
       assertThat(all)
           .contains(saved.file(name(CAT)))
-          .allSatisfy(
-              file ->
-                  assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-                      .endsWith("------"));
+          .allSatisfy(file ->
+              assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                  .endsWith("------"));
     }
   }
 

@@ -184,17 +184,16 @@ class BackupSnapshotTest {
         NEW,
         to ->
             logOf(source)
-                .copyTo(
-                    chunk -> {
-                      to.onSlots(chunk);
-                      for (int n = 2 + random.nextInt(6); n > 0 && !unchanged.isEmpty(); n--) {
-                        commit(unchanged.remove().change());
-                      }
-                      // Writes never stop, and the copy ends all the same.
-                      commit("post { author: 'ann' text: 'more' }");
-                      source.store();
-                      views.put(source.timeline.appliedSlot(), view(source));
-                    }));
+                .copyTo(chunk -> {
+                  to.onSlots(chunk);
+                  for (int n = 2 + random.nextInt(6); n > 0 && !unchanged.isEmpty(); n--) {
+                    commit(unchanged.remove().change());
+                  }
+                  // Writes never stop, and the copy ends all the same.
+                  commit("post { author: 'ann' text: 'more' }");
+                  source.store();
+                  views.put(source.timeline.appliedSlot(), view(source));
+                }));
 
     assertThat(unchanged).isEmpty();
     try (TestReplica restored = restore()) {
@@ -274,14 +273,13 @@ class BackupSnapshotTest {
       host.stepsBeforeCrash = crashes;
       try {
         host.backUp(
-            host.logThen(
-                () -> {
-                  host.post("meanwhile");
-                  source.store();
-                  allowed.add(view(source));
-                  host.poll();
-                  allowed.remove(0);
-                }));
+            host.logThen(() -> {
+              host.post("meanwhile");
+              source.store();
+              allowed.add(view(source));
+              host.poll();
+              allowed.remove(0);
+            }));
         crashed = false;
       } catch (BackedUpHost.Crash e) {
         assertThat(viewOfFolder()).as("after step %d", crashes).isIn(allowed);
@@ -304,15 +302,14 @@ class BackupSnapshotTest {
     source.store();
     return to ->
         logOf(source)
-            .copyTo(
-                chunk ->
-                    to.onSlots(
-                        LogSlots.newBuilder()
-                            .addAllSlots(
-                                chunk.getSlotsList().stream()
-                                    .filter(it -> it.getSlot() <= end)
-                                    .toList())
-                            .build()));
+            .copyTo(chunk ->
+                to.onSlots(
+                    LogSlots.newBuilder()
+                        .addAllSlots(
+                            chunk.getSlotsList().stream()
+                                .filter(it -> it.getSlot() <= end)
+                                .toList())
+                        .build()));
   }
 
   @Test
@@ -335,12 +332,9 @@ class BackupSnapshotTest {
     LostValues lost = backup.write(OLD, torn).lost();
     assertThat(cases)
         .filteredOn(one -> !one.kind().equals("-"))
-        .allSatisfy(
-            one ->
-                assertThat(
-                        lost.byOwner()
-                            .getOrDefault(one.user(), lost.byOwner().get("the community")))
-                    .contains(one.kind()));
+        .allSatisfy(one ->
+            assertThat(lost.byOwner().getOrDefault(one.user(), lost.byOwner().get("the community")))
+                .contains(one.kind()));
     StringWriter report = new StringWriter();
     lost.report(new PrintWriter(report));
     assertThat(report.toString())

@@ -271,10 +271,9 @@ class IncrementsTest {
     host.replica.commitProven(new Command.RemovePost("ann", first));
 
     host.backUp(
-        host.logThen(
-            () -> {
-              throw new AssertionError("the backup has started over");
-            }));
+        host.logThen(() -> {
+          throw new AssertionError("the backup has started over");
+        }));
     assertThat(new BackupFile(host.newest().file()).verify().lastSlot())
         .isEqualTo(host.replica.timeline.appliedSlot());
     assertThat(FullBackup.names(host.folder())).noneMatch(name -> name.endsWith("unfinished"));

@@ -108,11 +108,10 @@ class LogDownloadTest {
   }
 
   private void copy() throws IOException {
-    download.copyLog(
-        chunk ->
-            chunk
-                .getSlotsList()
-                .forEach(slot -> received.add(slot.getSlot() + " of " + chunk.getUpToSlot())));
+    download.copyLog(chunk ->
+        chunk
+            .getSlotsList()
+            .forEach(slot -> received.add(slot.getSlot() + " of " + chunk.getUpToSlot())));
   }
 
   private final class BusyStore extends StoreGrpc.StoreImplBase {

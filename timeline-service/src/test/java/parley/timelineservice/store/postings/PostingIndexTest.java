@@ -121,11 +121,10 @@ public class PostingIndexTest {
     int limit = random.nextInt(12);
     List<Long> some = new ArrayList<>(lists.keySet());
     // All others lose the posts of removed users some time later.
-    some.removeIf(
-        key ->
-            !removedWithAuthor.isEmpty()
-                && !PostingKind.POSTS.has(key)
-                && !PostingKind.REPLIES.has(key));
+    some.removeIf(key ->
+        !removedWithAuthor.isEmpty()
+            && !PostingKind.POSTS.has(key)
+            && !PostingKind.REPLIES.has(key));
     some.addAll(List.of(PostingKind.POSTS.key(99), PostingKind.LIKES.key(3)));
     Collections.shuffle(some, random);
     long[] keys = some.stream().mapToLong(key -> key).limit(20).toArray();
@@ -227,11 +226,10 @@ public class PostingIndexTest {
     for (int i = 0; i < 40; i++) {
       commit(
           IntStream.range(0, 1_000)
-              .mapToObj(
-                  j -> {
-                    String author = "user" + (j % 50 == 0 ? 1 + random.nextInt(USERS - 1) : 0);
-                    return new Command.Post(author, "text", 1, 0, true);
-                  })
+              .mapToObj(j -> {
+                String author = "user" + (j % 50 == 0 ? 1 + random.nextInt(USERS - 1) : 0);
+                return new Command.Post(author, "text", 1, 0, true);
+              })
               .toList());
     }
     for (int start = 0; start < 2; start++) {

@@ -160,11 +160,10 @@ class SearchIndexerTest {
                   limit,
                   oldest,
                   false,
-                  Optional.of(
-                      post -> {
-                        checked++;
-                        return query.matches(post.post());
-                      }),
+                  Optional.of(post -> {
+                    checked++;
+                    return query.matches(post.post());
+                  }),
                   Optional.of(query).filter(any -> withIndex)));
       List<Long> found = page.posts().stream().map(TimelineReads.IndexedPost::index).toList();
       all.addAll(oldest ? all.size() : 0, found);

@@ -300,13 +300,12 @@ class CommandFileTest {
 
   private static void assertChecksumsHaveTexts(
       Map<String, byte[]> left, Map<String, byte[]> original, Map<Long, String> posts) {
-    posts.forEach(
-        (index, post) -> {
-          if (!text(left.get(BatchFile.NAME)).contains(post)) {
-            assertThat(text(left.get(CommandFile.NAME)))
-                .doesNotContain(checksum(original.get(CommandFile.NAME), index));
-          }
-        });
+    posts.forEach((index, post) -> {
+      if (!text(left.get(BatchFile.NAME)).contains(post)) {
+        assertThat(text(left.get(CommandFile.NAME)))
+            .doesNotContain(checksum(original.get(CommandFile.NAME), index));
+      }
+    });
   }
 
   private void write(TestReplica replica, int format) {

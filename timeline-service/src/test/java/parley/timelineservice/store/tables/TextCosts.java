@@ -150,10 +150,9 @@ public final class TextCosts {
       reads.forEach(
           (name, read) -> nanos.computeIfAbsent(name, n -> new ArrayList<>()).add(time(read)));
     }
-    nanos.forEach(
-        (name, times) ->
-            System.out.printf(
-                "%s: %.1f µs%n", name, times.stream().sorted().toList().get(ROUNDS / 2) / 1e3));
+    nanos.forEach((name, times) ->
+        System.out.printf(
+            "%s: %.1f µs%n", name, times.stream().sorted().toList().get(ROUNDS / 2) / 1e3));
   }
 
   private static long time(Runnable read) {

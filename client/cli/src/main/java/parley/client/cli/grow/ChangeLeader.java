@@ -103,9 +103,8 @@ final class ChangeLeader {
     List<String> lines = new ArrayList<>();
     known
         .lostBy(change.id(), present.settings())
-        .forEach(
-            (key, value) ->
-                lines.add("  %1$s=%2$s   (here: %1$s=%3$s)".formatted(key, value, next.get(key))));
+        .forEach((key, value) ->
+            lines.add("  %1$s=%2$s   (here: %1$s=%3$s)".formatted(key, value, next.get(key))));
     if (!known.byHost().getOrDefault(change.id(), Map.of()).keySet().containsAll(next.keySet())) {
       lines.add("  any that it has not told this host: compare its parley.conf, if you have it");
     }

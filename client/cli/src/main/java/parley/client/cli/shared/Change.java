@@ -32,10 +32,9 @@ public record Change(String user, String verb, String object, boolean ends, bool
     return why.reason()
         .filter("ACCOUNT_LOCKED"::equals)
         .map(reason -> why.metadata().get("name"))
-        .map(
-            followee ->
-                "'%2$s' approves followers; to send a request: parley follow --request %1$s %2$s"
-                    .formatted(Printable.of(follower), Printable.of(followee)));
+        .map(followee ->
+            "'%2$s' approves followers; to send a request: parley follow --request %1$s %2$s"
+                .formatted(Printable.of(follower), Printable.of(followee)));
   }
 
   /** Mutes or unmutes another user. */

@@ -91,10 +91,8 @@ public final class PostPrinter {
         if (farewells.containsKey(index)) {
           String who = Printable.of(author) + " edited this post";
           EditedPosts.read(conversations, index)
-              .ifPresent(
-                  post ->
-                      lines.accept(
-                          line(post.post().time(), index, who + audience(post), text(post))));
+              .ifPresent(post ->
+                  lines.accept(line(post.post().time(), index, who + audience(post), text(post))));
         }
       }
 

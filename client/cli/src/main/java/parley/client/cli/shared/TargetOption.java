@@ -56,11 +56,10 @@ public final class TargetOption {
     return Stream.of(names)
         .filter(parsed::hasMatchedOption)
         .findFirst()
-        .map(
-            name ->
-                parsed.matchedOption(name).arity().max() == 0
-                    ? " " + name
-                    : " " + name + " " + parsed.matchedOption(name).stringValues().get(0))
+        .map(name ->
+            parsed.matchedOption(name).arity().max() == 0
+                ? " " + name
+                : " " + name + " " + parsed.matchedOption(name).stringValues().get(0))
         .orElse("");
   }
 

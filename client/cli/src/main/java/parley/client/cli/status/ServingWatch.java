@@ -45,9 +45,8 @@ final class ServingWatch implements AutoCloseable {
   }
 
   private void askAll() {
-    probes.forEach(
-        (server, probe) ->
-            probe.serving(ANSWER_WITHIN).thenAccept(serves -> onAnswer(server, serves)));
+    probes.forEach((server, probe) ->
+        probe.serving(ANSWER_WITHIN).thenAccept(serves -> onAnswer(server, serves)));
   }
 
   private synchronized void onAnswer(ServerAddress server, boolean serves) {

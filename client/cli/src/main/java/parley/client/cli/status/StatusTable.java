@@ -60,15 +60,14 @@ final class StatusTable {
         .primary()
         .flatMap(Host::replica)
         .filter(Replica::hasDetails)
-        .ifPresent(
-            primary ->
-                lines.add(
-                    "%s, %s, %d online through hw2; epoch %d"
-                        .formatted(
-                            count(cluster.users(), "user"),
-                            count(cluster.posts(), "post"),
-                            primary.sessions(),
-                            primary.epoch())));
+        .ifPresent(primary ->
+            lines.add(
+                "%s, %s, %d online through hw2; epoch %d"
+                    .formatted(
+                        count(cluster.users(), "user"),
+                        count(cluster.posts(), "post"),
+                        primary.sessions(),
+                        primary.epoch())));
     if (cluster.isForStrangers()) {
       lines.add(
           "Only members see more: type this on a host (with its --data DIR, if it has one), or sign"
@@ -112,9 +111,8 @@ final class StatusTable {
             backups.host(),
             backups
                 .age()
-                .map(
-                    age ->
-                        "last backup %d h %d min ago".formatted(age.toHours(), age.toMinutesPart()))
+                .map(age ->
+                    "last backup %d h %d min ago".formatted(age.toHours(), age.toMinutesPart()))
                 .orElse("no complete backup yet"),
             count(backups.days(), "day"),
             backups.uncopied().map(StatusTable::uncopied).orElse(""));

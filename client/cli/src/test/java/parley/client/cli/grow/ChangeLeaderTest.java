@@ -274,10 +274,9 @@ class ChangeLeaderTest {
           .lead(
               MachineOptions.PORT,
               (others, code) ->
-                  others.forEach(
-                      other -> {
-                        var unused = threads.submit(() -> join(other.address(), code));
-                      }));
+                  others.forEach(other -> {
+                    var unused = threads.submit(() -> join(other.address(), code));
+                  }));
     } finally {
       threads.shutdown();
       assertThat(threads.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();

@@ -166,14 +166,13 @@ class GrowTest {
   void wrongSecretKeyOrAddressIsRejectedAndTheMoveContinues() throws Exception {
     String wrong = "0".repeat(32);
     List<Throwable> failures = new ArrayList<>();
-    grow(
-        code -> {
-          failures.add(
-              catchThrowable(() -> connect(ADDRESSES.get(1), new JoinCode(code.pin(), wrong))));
-          failures.add(
-              catchThrowable(() -> connect(ADDRESSES.get(1), new JoinCode(wrong, code.secret()))));
-          failures.add(catchThrowable(() -> connect("127.75.1.4", code)));
-        });
+    grow(code -> {
+      failures.add(
+          catchThrowable(() -> connect(ADDRESSES.get(1), new JoinCode(code.pin(), wrong))));
+      failures.add(
+          catchThrowable(() -> connect(ADDRESSES.get(1), new JoinCode(wrong, code.secret()))));
+      failures.add(catchThrowable(() -> connect("127.75.1.4", code)));
+    });
     assertThat(failures).hasSize(3).allMatch(UserError.class::isInstance);
     assertThat(failures.get(1)).hasMessageContaining("does not match the code");
     assertGrown("copy of posts");
@@ -310,10 +309,9 @@ class GrowTest {
   @Test
   void secondRunOnAnotherPortLeavesTheFirstAlone() throws Exception {
     FirstMachine other = new FirstMachine(first.files, first, Duration.ZERO, line -> {});
-    grow(
-        code ->
-            assertThatThrownBy(() -> other.grow(ADDRESSES, MachineOptions.PORT + 1, unused -> {}))
-                .hasMessageContaining("another parley grow"));
+    grow(code ->
+        assertThatThrownBy(() -> other.grow(ADDRESSES, MachineOptions.PORT + 1, unused -> {}))
+            .hasMessageContaining("another parley grow"));
     assertGrown("copy of posts");
   }
 
@@ -367,17 +365,16 @@ class GrowTest {
   private void grow(Consumer<JoinCode> beforeJoining) throws Exception {
     CompletableFuture<JoinCode> printed = new CompletableFuture<>();
     Future<?> growing =
-        threads.submit(
-            () -> {
-              try {
-                new FirstMachine(first.files, first, TIMEOUT, line -> {})
-                    .grow(ADDRESSES, MachineOptions.PORT, printed::complete);
-                return null;
-              } catch (Exception e) {
-                printed.completeExceptionally(e);
-                throw e;
-              }
-            });
+        threads.submit(() -> {
+          try {
+            new FirstMachine(first.files, first, TIMEOUT, line -> {})
+                .grow(ADDRESSES, MachineOptions.PORT, printed::complete);
+            return null;
+          } catch (Exception e) {
+            printed.completeExceptionally(e);
+            throw e;
+          }
+        });
     JoinCode code = JoinCode.parse(printed.get().text());
     beforeJoining.accept(code);
     List<Future<Integer>> joins = threads.invokeAll(List.of(join(second, code), join(third, code)));

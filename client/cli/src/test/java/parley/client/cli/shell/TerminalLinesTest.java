@@ -133,14 +133,13 @@ class TerminalLinesTest {
   }
 
   private CompletableFuture<String> next() {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            return lines.next(LineSource.Mode.POST);
-          } catch (InterruptedException e) {
-            throw new CompletionException(e);
-          }
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        return lines.next(LineSource.Mode.POST);
+      } catch (InterruptedException e) {
+        throw new CompletionException(e);
+      }
+    });
   }
 
   private void type(String text) throws IOException {

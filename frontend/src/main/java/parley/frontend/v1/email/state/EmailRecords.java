@@ -106,10 +106,8 @@ public record EmailRecords(Call call, String user) {
   public void notePasswordChange() {
     if (call.services().sendsMail()
         && call.profile(Reader.HOST, user, "")
-            .filter(
-                found ->
-                    found.getStaff()
-                        || Standing.of(found.getStandingValue()) == Standing.ADMINISTRATOR)
+            .filter(found ->
+                found.getStaff() || Standing.of(found.getStandingValue()) == Standing.ADMINISTRATOR)
             .isPresent()) {
       update(requests -> requests.setPasswordChangedMs(call.services().time().nowMs()));
     }

@@ -103,7 +103,7 @@ async function renew(ring) {
     return;
   }
   // The cluster's key may have changed since this page has read it.
-  for (let tried, key = pushKey(); key && key !== tried; ) {
+  for (let tried, key = pushKey(); key && key !== tried;) {
     tried = key;
     await unsubscribe(registration); // it may be another user's, or the push service may have ended it
     const { endpoint, keys } = (await subscribe(registration, key)).toJSON();

@@ -17,7 +17,7 @@ export function stateOf({ standing = 'MEMBER', membershipEnded, deletionPending,
 
 /** Loads the present state of people. It names no viewer, so that no block hides one. @param {string[]} names */
 export async function reloadMembers(names) {
-  for (const wanted = [...new Set(names)]; wanted.length; ) {
+  for (const wanted = [...new Set(names)]; wanted.length;) {
     const part = wanted.splice(0, NAMES_PER_CALL);
     /** @type {{users?: Member[]}} */
     const response = await call('GET', `/v1/users:batchGet${query({ names: part })}`);
