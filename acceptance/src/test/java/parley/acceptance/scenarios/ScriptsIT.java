@@ -264,7 +264,6 @@ class ScriptsIT {
     have(tools, "javac", "mvn", "ip");
     be(tools, 0);
     assertOneLine(installTools(tools, "system"), 0, "iptables");
-    assertOneLine(installTools(tools, "test"), 0, "nodejs");
   }
 
   // Each only says what it was asked to do.

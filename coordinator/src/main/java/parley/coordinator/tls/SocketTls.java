@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.security.SecureRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -28,13 +27,13 @@ import parley.common.tls.HostCertificate;
 final class SocketTls extends SSLSocketFactory {
   private static final Logger log = LoggerFactory.getLogger(SocketTls.class);
 
-  /** TLS 1.3 forbids session tickets for more than seven days, so Java then issues none. */
-  private static final int NO_TICKETS_S = (int) TimeUnit.DAYS.toSeconds(8);
-
   private final Supplier<HostCertificate> credentials;
   private final Connections<Socket> connections = new Connections<>(SocketTls::abort);
   private final LoadingCache<HostCertificate, SSLSocketFactory> factories =
-      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(SocketTls::factory);
+      Caffeine.newBuilder()
+          .weakKeys()
+          .executor(Runnable::run)
+          .build(own -> own.forSockets().getSocketFactory());
 
   @FunctionalInterface
   private interface Opener {
@@ -52,13 +51,6 @@ final class SocketTls extends SSLSocketFactory {
 
   void closeOutdated() {
     connections.closeOutdated(credentials.get());
-  }
-
-  private static SSLSocketFactory factory(HostCertificate own) {
-    SSLContext context = own.forSockets();
-    // Early updates of Java 17 resume sessions of other contexts, without checking certificates.
-    context.getServerSessionContext().setSessionTimeout(NO_TICKETS_S);
-    return context.getSocketFactory();
   }
 
   private Socket open(Opener opener) throws IOException {
