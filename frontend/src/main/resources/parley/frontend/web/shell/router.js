@@ -356,7 +356,7 @@ browserNavigation?.addEventListener(
   (/** @type {Event & {navigationType: string, destination: {key: string}}} */ event) => {
     if (event.navigationType === 'traverse' && event.cancelable && isBackHeld()) {
       event.preventDefault();
-      onHeldBack(() => browserNavigation.traverseTo(event.destination.key));
+      onHeldBack(() => browserNavigation.traverseTo?.(event.destination.key));
     }
   },
 );
