@@ -29,6 +29,8 @@ if [ ! -e "$home/built-$commit" ]; then
   (cd "$home" && MAVEN_OPTS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' \
     mvn -B -q package -Daether.connector.resumeDownloads=false -Daether.remoteRepositoryFilter.prefixes=false \
       -DskipTests -Dmaven.test.skip -Dspotless.check.skip -pl '!acceptance' >&2)
+  # Release 1.5 needs this on Java 25, as its rollback notes say.
+  find "$home" -name all.options -exec sed -i '$a -Dsun.misc.unsafe.memory.access=allow' {} +
   touch "$home/built-$commit"
 fi
 echo "$home"

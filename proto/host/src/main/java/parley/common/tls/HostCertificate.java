@@ -5,6 +5,7 @@ import io.grpc.ServerCredentials;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.TlsServerCredentials;
 import java.io.IOException;
+import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
@@ -15,8 +16,10 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 
@@ -125,8 +128,33 @@ public final class HostCertificate {
     }
   }
 
-  private record ReportingTrust(X509TrustManager trust, ServerListener listener)
-      implements X509TrustManager {
+  /**
+   * Reports whether a server's chain is trusted, whatever the server's name is. Netty accepts a
+   * plain {@link X509TrustManager} only where it may use {@code sun.misc.Unsafe}.
+   */
+  private static final class ReportingTrust extends X509ExtendedTrustManager {
+    private final X509ExtendedTrustManager trust;
+    private final ServerListener listener;
+
+    ReportingTrust(X509TrustManager trust, ServerListener listener) {
+      this.trust = (X509ExtendedTrustManager) trust;
+      this.listener = listener;
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
+        throws CertificateException {
+      checkServerTrusted(chain, authType);
+      trust.checkServerTrusted(chain, authType, socket);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+        throws CertificateException {
+      checkServerTrusted(chain, authType);
+      trust.checkServerTrusted(chain, authType, engine);
+    }
+
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType)
         throws CertificateException {
@@ -143,6 +171,18 @@ public final class HostCertificate {
     public void checkClientTrusted(X509Certificate[] chain, String authType)
         throws CertificateException {
       trust.checkClientTrusted(chain, authType);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
+        throws CertificateException {
+      trust.checkClientTrusted(chain, authType, socket);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+        throws CertificateException {
+      trust.checkClientTrusted(chain, authType, engine);
     }
 
     @Override

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.apache.lucene.codecs.CodecUtil;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.LongPoint;
@@ -53,6 +55,14 @@ final class LuceneIndex implements Closeable {
 
   /** Bounds how long checksums delay a start or a purge. */
   static final long VERIFIED_BYTES_PER_STEP = 32_000_000;
+
+  /** Lucene would advise an option for vector search, which this index does not use. */
+  private static final Logger VECTOR_LOG =
+      Logger.getLogger("org.apache.lucene.internal.vectorization");
+
+  static {
+    VECTOR_LOG.setLevel(Level.OFF);
+  }
 
   private final String identity;
   private final Directory directory;
