@@ -27,7 +27,6 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <!-- For the API and the library, which run inside other people's programs. -->
     <library.release>17</library.release>
     <!-- The release: the version of all jars and packages. Maven accepts only this name for it. -->
@@ -698,6 +697,8 @@
                       -Xep:JavaLangClash:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF
                       -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:StatementSwitchToExpressionSwitch:OFF
                       -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF
+                      -Xep:AvoidValueSetter:OFF -Xep:ExposedPrivateType:OFF -Xep:InlineFormatString:OFF -Xep:JUnitMethodInvoked:OFF
+                      -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF
                       <!-- Code names a command as Command.Follow, whichever file declares it. -->
                       -Xep:NonCanonicalType:OFF
                       <!-- Values: nobody compares records with arrays, figures for people may be rounded.

@@ -374,7 +374,7 @@ class EnsemblePeerTest {
   private static long peerThread() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().equals("ensemble-peer"))
-        .mapToLong(Thread::getId)
+        .mapToLong(Thread::threadId)
         .findAny()
         .orElse(0);
   }

@@ -140,7 +140,7 @@ final class PriceRun implements AutoCloseable {
   private static double cpuMs(Predicate<String> threadName, Runnable work) {
     Map<Long, Long> before = new HashMap<>();
     threads(threadName).forEach(id -> before.put(id, THREADS.getThreadCpuTime(id)));
-    long own = Thread.currentThread().getId();
+    long own = Thread.currentThread().threadId();
     before.computeIfPresent(own, (id, early) -> THREADS.getCurrentThreadCpuTime());
     work.run();
     long ownNanos = THREADS.getCurrentThreadCpuTime();
@@ -156,7 +156,7 @@ final class PriceRun implements AutoCloseable {
     Thread[] all = new Thread[2 * Thread.activeCount()];
     return Arrays.stream(all, 0, Thread.enumerate(all))
         .filter(thread -> name.test(thread.getName()))
-        .map(Thread::getId)
+        .map(Thread::threadId)
         .toList();
   }
 

@@ -121,7 +121,7 @@ public final class TextCosts {
   private static long writingNanos() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> Set.of("main", "tables", "postings").contains(thread.getName()))
-        .mapToLong(thread -> THREADS.getThreadCpuTime(thread.getId()))
+        .mapToLong(thread -> THREADS.getThreadCpuTime(thread.threadId()))
         .sum();
   }
 
