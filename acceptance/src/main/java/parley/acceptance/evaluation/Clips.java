@@ -98,7 +98,7 @@ final class Clips {
     CompletableFuture<Void> stop = new CompletableFuture<>();
     try {
       for (ClipUser user : users) {
-        var unused = user.uploadUnfinished(HOST, video, stop);
+        var _ = user.uploadUnfinished(HOST, video, stop);
       }
       PATIENCE.await(
           "the uploads have arrived",

@@ -67,7 +67,7 @@ public final class Poster {
   /** Sends a post to a host, and also to another one if the first is late. */
   private void hedge(int host, String key, String text) throws IOException {
     CompletionService<Void> attempts = new ExecutorCompletionService<>(THREADS);
-    var unused = attempts.submit(() -> send(host, key, text));
+    var _ = attempts.submit(() -> send(host, key, text));
     try {
       Future<Void> first = attempts.poll(HostOrder.LATE_MS, TimeUnit.MILLISECONDS);
       if (first != null) {

@@ -96,7 +96,7 @@ final class SimulatedHosts implements Hosts {
   @Override
   public void pause(int ms) {
     CompletableFuture<Void> end = new CompletableFuture<>();
-    var unused = platform.timers().schedule(() -> end.complete(null), ms, TimeUnit.MILLISECONDS);
+    var _ = platform.timers().schedule(() -> end.complete(null), ms, TimeUnit.MILLISECONDS);
     platform.await(end);
   }
 

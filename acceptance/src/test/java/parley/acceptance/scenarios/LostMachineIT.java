@@ -197,7 +197,7 @@ class LostMachineIT {
     machine.run("parley post bob --picture /noise.png Noise");
     awaitPostsCopied(machine, 16);
     try (Stream<Path> files = Files.walk(machine.file("mnt/parley/data"))) {
-      Path pack = files.max(Comparator.comparing(file -> file.toFile().length())).orElseThrow();
+      Path pack = files.max(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
       byte[] bytes = Files.readAllBytes(pack);
       bytes[bytes.length / 2] ^= 1;
       Files.write(pack, bytes);

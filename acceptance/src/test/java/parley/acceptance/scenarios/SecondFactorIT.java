@@ -217,7 +217,7 @@ class SecondFactorIT implements Scenario {
     // A pattern can't span lines, so this searches for the secret's longest line.
     String line =
         Collections.max(
-            List.of(bytesOf(secretBase32).split("\n")), Comparator.comparing(String::length));
+            List.of(bytesOf(secretBase32).split("\n")), Comparator.comparingInt(String::length));
     Path pattern = Files.writeString(folder.resolve("pattern"), line, ISO_8859_1);
     List<String> grep =
         new ArrayList<>(

@@ -32,7 +32,7 @@ final class HostsWatch {
 
   /** Looks on a thread of its own, because the disk may hang. */
   void start() {
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor(
                 task -> {
                   Thread thread = new Thread(task, "hosts-watch");

@@ -96,7 +96,7 @@ final class GrpcTls {
     Negotiator(Function<HostCertificate, ProtocolNegotiator> create) {
       byCredentials = Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(create::apply);
       // The first context loads a native library, which must not delay an event loop.
-      var unused = byCredentials.get(credentials.get());
+      var _ = byCredentials.get(credentials.get());
     }
 
     @Override

@@ -117,7 +117,7 @@ public final class ZooKeeperLock implements ClusterLock {
       throws KeeperException, InterruptedException {
     Semaphore changes = new Semaphore(0);
     Watcher watcher = event -> changes.release();
-    var unused = lost.thenRun(changes::release);
+    var _ = lost.thenRun(changes::release);
     String own = enqueue(session, "turn-");
     for (; !lost.isDone(); changes.acquire()) {
       if (session.getChildren(QUEUE, watcher).stream().anyMatch(name -> name.compareTo(own) < 0)) {

@@ -54,7 +54,7 @@ class HelperProcessTest {
   @Test
   void childrenAreKilledWithTheirScript() throws Exception {
     assertThat(start("mkfifo", "started").waitFor()).isZero();
-    var unused = start("cat", "started").onExit().thenRun(() -> cancelled.complete(null));
+    var _ = start("cat", "started").onExit().thenRun(() -> cancelled.complete(null));
 
     assertThat(run("sleep 600 & echo >started; wait", Duration.ofMinutes(1)).outcome())
         .isEqualTo(Outcome.POSTPONED);

@@ -47,7 +47,7 @@ class ZooKeeperLockTest {
               Claim.IF_FREE,
               never,
               lost -> {
-                assertThat(second.run(Claim.IF_FREE, never, unused -> {}))
+                assertThat(second.run(Claim.IF_FREE, never, _ -> {}))
                     .as("while the first holds it")
                     .isFalse();
                 assertThat(lost).isNotDone();
@@ -61,7 +61,7 @@ class ZooKeeperLockTest {
                               second.run(
                                   Claim.PREEMPTING,
                                   never,
-                                  unused -> assertThat(lost).succeedsWithin(PATIENCE)))
+                                  _ -> assertThat(lost).succeedsWithin(PATIENCE)))
                           .as("preempts even a holder that does not let go")
                           .isTrue()))
           .isTrue();

@@ -29,7 +29,7 @@ final class CrowdMarker {
 
   /** Begins to {@link #look} regularly, on a thread of its own. */
   void start(BooleanSupplier hasManyStreams) {
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("crowd", true))
             .scheduleWithFixedDelay(
                 new RepeatedTask("noting a crowd", () -> look(hasManyStreams.getAsBoolean())),

@@ -128,7 +128,7 @@ final class ServiceSockets implements ServiceAddress.Server {
   }
 
   private void closeWhenMoved(ChannelHandlerContext listener) {
-    var unused =
+    var _ =
         listener
             .executor()
             .schedule(

@@ -184,7 +184,7 @@ public final class NoticeRouter {
           && fanout.position(subscription) >= change.index
           && (change.notice.withAuthor()
               || !subscription.follows.contains(change.notice.author()))) {
-        owed.computeIfAbsent(subscription, unused -> new ArrayDeque<>()).add(change);
+        owed.computeIfAbsent(subscription, _ -> new ArrayDeque<>()).add(change);
         subscription.hold(OWED_BYTES);
         pacer.add(subscription);
       }

@@ -76,6 +76,6 @@ final class FairQueue<T> {
   }
 
   private Share<T> share(String caller) {
-    return shares.computeIfAbsent(caller, unused -> new Share<>(virtualNanos));
+    return shares.computeIfAbsent(caller, _ -> new Share<>(virtualNanos));
   }
 }

@@ -207,8 +207,7 @@ final class ArchiveRoute implements Router.Handler {
           Bugs.report("The download of an archive", failure);
         }
       }
-      var unused =
-          client.thenAccept(failure == null ? Response.Outlet::end : Response.Outlet::abort);
+      var _ = client.thenAccept(failure == null ? Response.Outlet::end : Response.Outlet::abort);
     }
   }
 }

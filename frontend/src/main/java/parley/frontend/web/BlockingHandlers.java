@@ -98,7 +98,7 @@ public final class BlockingHandlers {
     if (!offer(job.task)) {
       return CompletableFuture.failedStage(busy());
     }
-    var unused = request.ended().thenRun(job::onEnd);
+    var _ = request.ended().thenRun(job::onEnd);
     return job.response;
   }
 

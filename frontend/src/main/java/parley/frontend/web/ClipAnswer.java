@@ -104,7 +104,7 @@ final class ClipAnswer {
   }
 
   private void sendNext(Response.Outlet client) {
-    var unused =
+    var _ =
         file.read(offset, end)
             .whenCompleteAsync(
                 (piece, why) -> {

@@ -50,7 +50,7 @@ final class DeferredGoAway {
   void start() {
     if (!isStarted) {
       isStarted = true;
-      var unused =
+      var _ =
           context
               .executor()
               .schedule(() -> isAccepting = false, ACCEPTING_MS, TimeUnit.MILLISECONDS);

@@ -46,7 +46,7 @@ final class DocumentAnswer extends ClientCall.Listener<DocumentPiece> {
     if (message.hasDocument()) {
       response.complete(head(message.getDocument()));
     }
-    var unused = client.thenAccept(to -> to.send(message.getPiece(), () -> call.request(1)));
+    var _ = client.thenAccept(to -> to.send(message.getPiece(), () -> call.request(1)));
   }
 
   @Override
@@ -54,7 +54,7 @@ final class DocumentAnswer extends ClientCall.Listener<DocumentPiece> {
     if (!status.isOk()) {
       response.completeExceptionally(status.asRuntimeException(details));
     }
-    var unused = client.thenAccept(status.isOk() ? Response.Outlet::end : Response.Outlet::abort);
+    var _ = client.thenAccept(status.isOk() ? Response.Outlet::end : Response.Outlet::abort);
   }
 
   private Response head(Document document) {

@@ -227,7 +227,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
   /** Closes the connection unless a last request arrives soon. Any thread may call. */
   @Override
   public void drain() {
-    var unused =
+    var _ =
         context
             .executor()
             .schedule(
@@ -377,7 +377,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
         new HttpRequestCalls(
             client, Request.authorization(head), Request.features(head), context.executor());
     current = new Request(head, client, body, bodyStream, web.parley(calls));
-    var unused = current.ended().thenRun(calls::end);
+    var _ = current.ended().thenRun(calls::end);
     if (isStream) {
       sendWhenReady(web.answerStream(current));
     } else if (session != null && current.method().equals("GET")) {

@@ -110,7 +110,7 @@ final class LiveAnswer implements Response.Outlet {
   }
 
   private void scheduleBeat() {
-    var unused = context.executor().schedule(this::beat, FREQUENT_MS, TimeUnit.MILLISECONDS);
+    var _ = context.executor().schedule(this::beat, FREQUENT_MS, TimeUnit.MILLISECONDS);
   }
 
   private void beat() {

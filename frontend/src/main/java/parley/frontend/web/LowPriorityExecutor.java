@@ -41,7 +41,7 @@ final class LowPriorityExecutor implements Executor {
       isScheduled.set(false);
       if (!tasks.isEmpty() && !isScheduled.getAndSet(true)) {
         // Netty reads its sockets before a scheduled task, but not between plain ones.
-        var unused = loop.schedule(this::runSlice, 0, TimeUnit.NANOSECONDS);
+        var _ = loop.schedule(this::runSlice, 0, TimeUnit.NANOSECONDS);
       }
     }
   }

@@ -173,7 +173,7 @@ public final class Request {
    */
   public CompletableFuture<Void> after(Duration delay) {
     CompletableFuture<Void> due = new CompletableFuture<>();
-    var unused =
+    var _ =
         client.timers().schedule(() -> due.complete(null), delay.toNanos(), TimeUnit.NANOSECONDS);
     return due;
   }
@@ -473,7 +473,7 @@ public final class Request {
   void hold(long bytes) {
     LongConsumer held = client.attributes().get(Connections.HELD);
     held.accept(bytes);
-    var unused = ended.thenRun(() -> held.accept(-bytes));
+    var _ = ended.thenRun(() -> held.accept(-bytes));
   }
 
   /**

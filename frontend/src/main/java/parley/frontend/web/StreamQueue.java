@@ -39,7 +39,7 @@ final class StreamQueue {
 
   CompletionStage<Response> answer(Request request, boolean isServing) {
     streams.incrementAndGet();
-    var unused = request.ended().thenRun(streams::decrementAndGet);
+    var _ = request.ended().thenRun(streams::decrementAndGet);
     CompletableFuture<Response> actual = new CompletableFuture<>();
     admission.admit(
         request.authorization(),

@@ -1050,7 +1050,7 @@ public final class FakeStore implements AutoCloseable {
               damagedReads.add(host);
               Question.this.close(Status.DATA_LOSS, new Metadata());
             } else if (!delay.isZero()) {
-              var unused =
+              var _ =
                   Simulation.platform()
                       .timers()
                       .schedule(super::onHalfClose, delay.toNanos(), TimeUnit.NANOSECONDS);

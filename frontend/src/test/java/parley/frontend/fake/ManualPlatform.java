@@ -58,7 +58,7 @@ public final class ManualPlatform implements Platform {
   public <T> T await(CompletableFuture<T> future) {
     Coroutine task =
         Objects.requireNonNull(RUNNING.get(), "only tasks of a blocking pool may wait");
-    var unused = future.whenComplete((value, failure) -> executor.execute(task::resume));
+    var _ = future.whenComplete((value, failure) -> executor.execute(task::resume));
     task.pauseUntil(future::isDone);
     return future.join();
   }

@@ -94,7 +94,7 @@ final class MemoryExchange<T> extends SimpleChannelInboundHandler<HttpObject>
     } else {
       channel.writeAndFlush(sent);
     }
-    var unused =
+    var _ =
         response.whenComplete((done, failure) -> {
           if (response.isCancelled()) {
             cancel();

@@ -247,7 +247,7 @@ public final class MemoryNetwork implements TestNetwork {
         MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
       ClientCall<Q, R> call = next.newCall(method, options);
       long seconds = options.getDeadline().timeRemaining(TimeUnit.SECONDS) + 1;
-      var unused =
+      var _ =
           platform
               .timers()
               .schedule(() -> call.cancel("deadline", null), seconds, TimeUnit.SECONDS);

@@ -144,7 +144,7 @@ class RepeatedStatusesTest extends MastodonTest {
     id(begin(2, bob, "status=Ready"));
     long end = store.index();
     store.holdCommits();
-    var unused = begin(2, alice, kind.form);
+    var _ = begin(2, alice, kind.form);
     runUntil(() -> store.waiting() == 1);
     store.loseReplies(1);
     store.release();

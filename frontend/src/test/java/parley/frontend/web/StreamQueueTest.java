@@ -269,7 +269,7 @@ class StreamQueueTest {
 
   private void openStreams(int count) {
     for (int i = 0; i < count; i++) {
-      var unused = open("/v1/users/fan" + i + "/home/events", store.signUp("fan" + i));
+      var _ = open("/v1/users/fan" + i + "/home/events", store.signUp("fan" + i));
     }
   }
 

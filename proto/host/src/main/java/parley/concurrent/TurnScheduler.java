@@ -71,7 +71,7 @@ public final class TurnScheduler implements AutoCloseable {
     state.set(State.RUNNING);
     if (turn.getAsBoolean() || !state.compareAndSet(State.RUNNING, State.IDLE)) {
       // Netty reads its sockets before a scheduled task, but not between plain ones.
-      var unused = thread.schedule(run, 0, TimeUnit.NANOSECONDS);
+      var _ = thread.schedule(run, 0, TimeUnit.NANOSECONDS);
     }
   }
 

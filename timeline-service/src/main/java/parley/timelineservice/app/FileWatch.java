@@ -71,7 +71,7 @@ final class FileWatch implements Halt {
    * @param suspend stops the replica for good, and takes a line for its status
    */
   void start(Consumer<String> suspend) {
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor(
                 new ThreadFactoryBuilder().setNameFormat("files").setDaemon(true).build())
             .scheduleWithFixedDelay(

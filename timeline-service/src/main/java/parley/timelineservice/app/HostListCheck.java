@@ -53,7 +53,7 @@ record HostListCheck(
               }
             });
     check.run();
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("host-list", true))
             .scheduleWithFixedDelay(check, PAUSE_MS, PAUSE_MS, TimeUnit.MILLISECONDS);
   }

@@ -42,7 +42,7 @@ final class HostSettingsWatch {
 
   /** Begins to {@link #look} regularly, on a thread of its own. */
   void start(Function<String, Optional<Report>> reportAt) {
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("host-settings", true))
             .scheduleWithFixedDelay(
                 new RepeatedTask("asking for the other hosts' settings", () -> look(reportAt)),

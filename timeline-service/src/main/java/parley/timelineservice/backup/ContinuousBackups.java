@@ -55,7 +55,7 @@ public final class ContinuousBackups {
             reads, replica::status, replica.metrics()::copiedFromSlot, clock::ms, host.folder());
     IncrementWriter writer = new IncrementWriter(hostLog, folder, progress);
     // Never interrupted, because that would close the log's file channel under the replica.
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor(
                 new ThreadFactoryBuilder()
                     .setNameFormat("backup-increments")

@@ -187,7 +187,7 @@ public final class PrimaryService {
   public void onReadsConfirmed(long round, long slot) {
     for (Iterator<List<Read>> served = readsByRound.headMap(round, true).values().iterator();
         served.hasNext(); ) {
-      readsBySlot.computeIfAbsent(slot, unused -> new ArrayList<>()).addAll(served.next());
+      readsBySlot.computeIfAbsent(slot, _ -> new ArrayList<>()).addAll(served.next());
       served.remove();
     }
     answerReads();

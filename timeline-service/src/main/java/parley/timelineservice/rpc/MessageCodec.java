@@ -71,50 +71,49 @@ final class MessageCodec {
             .setDurableRecords(durableRecords)
             .setCluster(cluster);
     Message message = envelope.message();
-    if (message instanceof Message.Hello hello) {
-      proto.setHello(hello(hello));
-    } else if (message instanceof Message.Prepare prepare) {
-      proto.getPrepareBuilder().setEpoch(epoch(prepare.epoch()));
-    } else if (message instanceof Message.Promise promise) {
-      proto
-          .getPromiseBuilder()
-          .setEpoch(epoch(promise.epoch()))
-          .setCommittedSlot(promise.committedSlot())
-          .addAllAccepted(batches(promise.accepted()));
-    } else if (message instanceof Message.Nack nack) {
-      proto.getNackBuilder().setRefused(epoch(nack.refused())).setPromised(epoch(nack.promised()));
-    } else if (message instanceof Message.Accept accept) {
-      proto
-          .getAcceptBuilder()
-          .setEpoch(epoch(accept.epoch()))
-          .setSlot(accept.slot())
-          .setCount(accept.batch().count())
-          .setEntries(wrap(accept.batch()))
-          .setCommittedSlot(accept.committedSlot());
-    } else if (message instanceof Message.Ack ack) {
-      proto
-          .getAckBuilder()
-          .setEpoch(epoch(ack.epoch()))
-          .setDurableSlot(ack.durableSlot())
-          .setRound(ack.round())
-          .setWantedSlot(ack.wantedSlot());
-    } else if (message instanceof Message.Heartbeat heartbeat) {
-      proto
-          .getHeartbeatBuilder()
-          .setEpoch(epoch(heartbeat.epoch()))
-          .setLastSlot(heartbeat.lastSlot())
-          .setCommittedSlot(heartbeat.committedSlot())
-          .setRound(heartbeat.round())
-          .setHasCommittedReproposals(heartbeat.hasCommittedReproposals());
-    } else if (message instanceof Message.Fetch fetch) {
-      proto.getFetchBuilder().setFromSlot(fetch.fromSlot());
-    } else if (message instanceof Message.Chunk chunk) {
-      proto
-          .getChunkBuilder()
-          .addAllSlots(batches(chunk.slots()))
-          .setCommittedSlot(chunk.committedSlot());
-    } else {
-      throw new IllegalStateException("No wire form for " + message.getClass().getName());
+    switch (message) {
+      case Message.Hello hello -> proto.setHello(hello(hello));
+      case Message.Prepare prepare -> proto.getPrepareBuilder().setEpoch(epoch(prepare.epoch()));
+      case Message.Promise promise ->
+          proto
+              .getPromiseBuilder()
+              .setEpoch(epoch(promise.epoch()))
+              .setCommittedSlot(promise.committedSlot())
+              .addAllAccepted(batches(promise.accepted()));
+      case Message.Nack nack ->
+          proto
+              .getNackBuilder()
+              .setRefused(epoch(nack.refused()))
+              .setPromised(epoch(nack.promised()));
+      case Message.Accept accept ->
+          proto
+              .getAcceptBuilder()
+              .setEpoch(epoch(accept.epoch()))
+              .setSlot(accept.slot())
+              .setCount(accept.batch().count())
+              .setEntries(wrap(accept.batch()))
+              .setCommittedSlot(accept.committedSlot());
+      case Message.Ack ack ->
+          proto
+              .getAckBuilder()
+              .setEpoch(epoch(ack.epoch()))
+              .setDurableSlot(ack.durableSlot())
+              .setRound(ack.round())
+              .setWantedSlot(ack.wantedSlot());
+      case Message.Heartbeat heartbeat ->
+          proto
+              .getHeartbeatBuilder()
+              .setEpoch(epoch(heartbeat.epoch()))
+              .setLastSlot(heartbeat.lastSlot())
+              .setCommittedSlot(heartbeat.committedSlot())
+              .setRound(heartbeat.round())
+              .setHasCommittedReproposals(heartbeat.hasCommittedReproposals());
+      case Message.Fetch fetch -> proto.getFetchBuilder().setFromSlot(fetch.fromSlot());
+      case Message.Chunk chunk ->
+          proto
+              .getChunkBuilder()
+              .addAllSlots(batches(chunk.slots()))
+              .setCommittedSlot(chunk.committedSlot());
     }
     return proto.build();
   }

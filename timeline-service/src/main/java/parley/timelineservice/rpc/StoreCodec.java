@@ -87,41 +87,43 @@ final class StoreCodec {
 
   static PrimaryMessage toProto(ToFrontend message) {
     PrimaryMessage.Builder proto = PrimaryMessage.newBuilder();
-    if (message instanceof ToFrontend.Registered registered) {
-      proto.setRegistered(
-          Registered.newBuilder()
-              .setProducerId(registered.current())
-              .putAllLastSequences(registered.lastSequences()));
-    } else if (message instanceof ToFrontend.Submitted submitted) {
-      Submitted.Builder builder =
-          Submitted.newBuilder()
-              .setFirstSequence(submitted.firstSequence())
-              .setFirstIndex(submitted.firstIndex())
-              .setTimeMs(submitted.timeMs());
-      submitted.outcomes().forEach(outcome -> builder.addOutcomesValue(outcome.number()));
-      proto.setSubmitted(builder);
-    } else if (message instanceof ToFrontend.Resend resend) {
-      proto.setSubmitted(
-          Submitted.newBuilder()
-              .setFirstSequence(resend.firstSequence())
-              .setResendFromSequence(resend.fromSequence()));
-    } else if (message instanceof ToFrontend.ProducerFenced unknown) {
-      proto.setSubmitted(
-          Submitted.newBuilder().setFirstSequence(unknown.firstSequence()).setProducerFenced(true));
-    } else if (message instanceof ToFrontend.ReadConfirmed confirmed) {
-      proto.setReadConfirmed(
-          ReadConfirmed.newBuilder()
-              .setId(confirmed.id())
-              .setIndex(confirmed.index())
-              .setFormat(confirmed.format()));
-    } else if (message instanceof ToFrontend.Claimed claimed) {
-      proto.setClaimed(Claimed.newBuilder().setId(claimed.id()).setGranted(claimed.granted()));
-    } else if (message instanceof ToFrontend.Released released) {
-      proto.setReleased(Released.newBuilder().setId(released.id()));
-    } else if (message instanceof ToFrontend.IsHeld isHeld) {
-      proto.setIsHeld(IsHeld.newBuilder().setId(isHeld.id()).setName(isHeld.name()));
-    } else {
-      throw new IllegalStateException("No wire form for " + message.getClass().getName());
+    switch (message) {
+      case ToFrontend.Registered registered ->
+          proto.setRegistered(
+              Registered.newBuilder()
+                  .setProducerId(registered.current())
+                  .putAllLastSequences(registered.lastSequences()));
+      case ToFrontend.Submitted submitted -> {
+        Submitted.Builder builder =
+            Submitted.newBuilder()
+                .setFirstSequence(submitted.firstSequence())
+                .setFirstIndex(submitted.firstIndex())
+                .setTimeMs(submitted.timeMs());
+        submitted.outcomes().forEach(outcome -> builder.addOutcomesValue(outcome.number()));
+        proto.setSubmitted(builder);
+      }
+      case ToFrontend.Resend resend ->
+          proto.setSubmitted(
+              Submitted.newBuilder()
+                  .setFirstSequence(resend.firstSequence())
+                  .setResendFromSequence(resend.fromSequence()));
+      case ToFrontend.ProducerFenced unknown ->
+          proto.setSubmitted(
+              Submitted.newBuilder()
+                  .setFirstSequence(unknown.firstSequence())
+                  .setProducerFenced(true));
+      case ToFrontend.ReadConfirmed confirmed ->
+          proto.setReadConfirmed(
+              ReadConfirmed.newBuilder()
+                  .setId(confirmed.id())
+                  .setIndex(confirmed.index())
+                  .setFormat(confirmed.format()));
+      case ToFrontend.Claimed claimed ->
+          proto.setClaimed(Claimed.newBuilder().setId(claimed.id()).setGranted(claimed.granted()));
+      case ToFrontend.Released released ->
+          proto.setReleased(Released.newBuilder().setId(released.id()));
+      case ToFrontend.IsHeld isHeld ->
+          proto.setIsHeld(IsHeld.newBuilder().setId(isHeld.id()).setName(isHeld.name()));
     }
     return proto.build();
   }

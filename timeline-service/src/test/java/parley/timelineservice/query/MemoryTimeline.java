@@ -78,7 +78,7 @@ public final class MemoryTimeline {
     for (int i = 0; i < effective.size(); i++) {
       entries.add(effective.get(i));
       for (long key : slot.keys().get(i)) {
-        postings.computeIfAbsent(key, unused -> new TreeSet<>()).add(slot.firstIndex() + i);
+        postings.computeIfAbsent(key, _ -> new TreeSet<>()).add(slot.firstIndex() + i);
       }
     }
     for (Change change : slot.changes()) {
@@ -104,7 +104,7 @@ public final class MemoryTimeline {
     for (long key :
         PostingKeys.of(post, entry(post), name -> state.community().users().idAt(name, edit))) {
       if (PostingKind.followsText(key)) {
-        postings.computeIfAbsent(key, unused -> new TreeSet<>()).add(post);
+        postings.computeIfAbsent(key, _ -> new TreeSet<>()).add(post);
       }
     }
   }

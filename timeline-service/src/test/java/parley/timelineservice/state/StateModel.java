@@ -81,7 +81,7 @@ public final class StateModel {
     return elements.stream()
         .sorted(
             Comparator.<Change, Boolean>comparing(element -> element instanceof Change.OutcomeKept)
-                .thenComparing(StateModel::index))
+                .thenComparingLong(StateModel::index))
         .toList();
   }
 

@@ -40,8 +40,11 @@ public final class SyncingWriter {
             .findFirst()
             .orElse(-1);
     tell(found < 0 ? "lost: found " + contents : FOUND + found);
-    StorageScript script = StorageScript.after(seed, Math.max(found, 0));
-    while (found >= 0) {
+    if (found < 0) {
+      return;
+    }
+    StorageScript script = StorageScript.after(seed, found);
+    while (true) {
       script.next().writeTo(storage);
       tell(Integer.toString(script.steps()));
     }

@@ -31,7 +31,7 @@ final class LiveFilters {
 
   /** Fills the cache for {@link #start}, in the same replica call as the stream's other reads. */
   void prefetch(String name) {
-    personal.read(name, watch, unused -> {});
+    personal.read(name, watch, _ -> {});
   }
 
   /** Until this call, all posts pass unmarked. */

@@ -219,7 +219,7 @@ class ClipUploadTest {
   @Test
   void anUploadThatIsCancelledDuringItsProbeIsNotConverted() throws IOException {
     start();
-    var unused = converter.holdProbes();
+    var _ = converter.holdProbes();
     UploadStream upload = ann.uploadClip("ann", video(99));
     runUntil(converter::begun, begun -> !begun.isEmpty());
 

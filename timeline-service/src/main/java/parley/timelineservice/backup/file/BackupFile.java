@@ -306,7 +306,7 @@ public final class BackupFile implements Backup {
   private InputStream open() throws IOException {
     InputStream file =
         new FilterInputStream(place.read()) {
-          /** Otherwise gzip would end at the first member while a pipe is empty. */
+          // Otherwise gzip would end at the first member while a pipe is empty.
           @Override
           public int available() {
             return 1;

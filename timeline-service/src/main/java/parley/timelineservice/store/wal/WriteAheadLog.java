@@ -111,7 +111,7 @@ public final class WriteAheadLog implements AutoCloseable {
       runs.add(run(files.get(files.size() - 1)));
     }
     runs.removeIf(List::isEmpty);
-    runs.sort(Comparator.comparing(run -> run.get(0).number()));
+    runs.sort(Comparator.comparingLong(run -> run.get(0).number()));
     List<WalRecord> records = new ArrayList<>();
     long last = behind;
     for (WalRecord walRecord : runs.stream().flatMap(List::stream).toList()) {

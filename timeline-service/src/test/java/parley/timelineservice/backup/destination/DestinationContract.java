@@ -107,7 +107,7 @@ abstract class DestinationContract {
   /** Flips a bit in the largest file, which holds the largest picture. */
   Path damageLargestFile() throws IOException {
     try (Stream<Path> files = Files.walk(place())) {
-      Path file = files.max(Comparator.comparing(it -> it.toFile().length())).orElseThrow();
+      Path file = files.max(Comparator.comparingLong(it -> it.toFile().length())).orElseThrow();
       byte[] bytes = Files.readAllBytes(file);
       bytes[bytes.length / 2] ^= 1;
       Files.delete(file);

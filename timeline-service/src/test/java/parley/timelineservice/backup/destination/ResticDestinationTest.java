@@ -139,7 +139,8 @@ class ResticDestinationTest extends DestinationContract {
     copy(host);
     Path snapshot;
     try (Stream<Path> files = Files.list(place().resolve("snapshots"))) {
-      snapshot = files.max(Comparator.comparing(it -> it.toFile().lastModified())).orElseThrow();
+      snapshot =
+          files.max(Comparator.comparingLong(it -> it.toFile().lastModified())).orElseThrow();
     }
     byte[] bytes = Files.readAllBytes(snapshot);
     bytes[0] ^= 1;

@@ -275,7 +275,7 @@ class ChangeLeaderTest {
               MachineOptions.PORT,
               (others, code) ->
                   others.forEach(other -> {
-                    var unused = threads.submit(() -> join(other.address(), code));
+                    var _ = threads.submit(() -> join(other.address(), code));
                   }));
     } finally {
       threads.shutdown();

@@ -310,7 +310,7 @@ class GrowTest {
   void secondRunOnAnotherPortLeavesTheFirstAlone() throws Exception {
     FirstMachine other = new FirstMachine(first.files, first, Duration.ZERO, line -> {});
     grow(code ->
-        assertThatThrownBy(() -> other.grow(ADDRESSES, MachineOptions.PORT + 1, unused -> {}))
+        assertThatThrownBy(() -> other.grow(ADDRESSES, MachineOptions.PORT + 1, _ -> {}))
             .hasMessageContaining("another parley grow"));
     assertGrown("copy of posts");
   }
