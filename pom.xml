@@ -698,7 +698,7 @@
                       -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:StatementSwitchToExpressionSwitch:OFF
                       -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF
                       -Xep:AvoidValueSetter:OFF -Xep:ExposedPrivateType:OFF -Xep:InlineFormatString:OFF -Xep:JUnitMethodInvoked:OFF
-                      -Xep:IfChainToSwitch:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF
+                      -Xep:IfChainToSwitch:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:RefactorSwitch:OFF
                       <!-- Code names a command as Command.Follow, whichever file declares it. -->
                       -Xep:NonCanonicalType:OFF
                       <!-- Values: nobody compares records with arrays, figures for people may be rounded.

@@ -71,6 +71,10 @@ record Installation(
    */
   List<String> jvmFlags(Path classList) {
     List<String> flags = new ArrayList<>(fixedFlags);
+    // The JDK's program jspawnhelper refuses to work for a JVM of another version. So after an
+    // update of Java, the running processes could no longer restart any other. FORK does without
+    // it, but copies the tables of a large heap, which takes 0.1 s.
+    flags.add("-Djdk.lang.Process.launchMechanism=FORK");
     classArchive.ifPresent(archive -> flags.addAll(archive.flags(classList)));
     return flags;
   }

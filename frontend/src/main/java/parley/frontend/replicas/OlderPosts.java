@@ -28,7 +28,7 @@ public record OlderPosts(ReplicaReader replicas) implements PostSource {
             return true;
           }
 
-          /** Finds the damaged post and skips it, because all other boosts wait for this answer. */
+          // Finds the damaged post and skips it, because all other boosts wait for this answer.
           @Override
           public void onDataLoss(Runnable retry) {
             if (indexes.size() > 1) {

@@ -129,7 +129,7 @@ public final class SmtpClient implements MailTransport {
     session = Session.getInstance(properties);
     connection =
         new SMTPTransport(session, null) {
-          /** Adds the credentials, for which connect(Socket) has no parameters. */
+          // Adds the credentials, for which connect(Socket) has no parameters.
           @Override
           public void connect(String unusedHost, int port, String user, String unusedPassword)
               throws MessagingException {
