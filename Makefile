@@ -4,7 +4,7 @@ MVN ?= mvn -B
 JAVA ?= $(if $(JAVA_HOME),$(JAVA_HOME)/bin/)java
 HOME_BUILT := target/parley
 # What tries whole hosts is never shipped.
-ACCEPTANCE = $(JAVA) -XX:+UseSerialGC -cp "target/acceptance/lib/*"
+ACCEPTANCE = $(JAVA) -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -cp "target/acceptance/lib/*"
 # Without a locale, as on a new Debian, Java would print "?" for signs such as "≤".
 UTF8_OUTPUT := -Dstdout.encoding=UTF-8 -Dsun.stdout.encoding=UTF-8
 LAB = $(ACCEPTANCE) $(UTF8_OUTPUT) -Xmx1g $(LAB_OPTIONS) -Djava.awt.headless=true parley.acceptance.cluster.Laboratory
@@ -142,8 +142,9 @@ endif
 
 # A write runs only once in each turn, so its code must be compiled early.
 prices: build ## List the CPU time of every call, Mastodon route and background task, the worst first; TURNS=3 takes some minutes
-	$(SHORT_MVN) -q $(COMPILED) verify dependency:build-classpath -DskipTests -pl frontend -am -Dmdep.outputFile=target/test.classpath
+	$(SHORT_MVN) -q $(COMPILED) test-compile dependency:build-classpath -pl frontend -am -Dmdep.skip=false -Dmdep.outputFile=target/test.classpath
 	$(JAVA) -XX:+UseSerialGC -Xmx2g -Xmn256m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.05 -XX:ReservedCodeCacheSize=240m \
+	  --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow \
 	  -cp "frontend/target/test-classes:frontend/target/classes:$$(cat frontend/target/test.classpath)" \
 	  $(if $(TURNS),-Dturns=$(TURNS)) parley.frontend.cost.Prices
 

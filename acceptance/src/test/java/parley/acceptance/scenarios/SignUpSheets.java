@@ -286,8 +286,8 @@ interface SignUpSheets extends Operated {
       parent.has("[aria-label=%s] [aria-pressed=true]".formatted(child));
     }
     parent.tap(".later:last-child [data-action=toggle-away]").tap("dialog [type=checkbox]");
-    parent.confirm().shows(".later [aria-pressed=true]", "Mia").checkDocument("series-upcoming");
-    parent.act("absences").shows(".absences", "Mia").checkDocument("series-away");
+    parent.confirm().shows(".later [aria-pressed=true]", "Leo").checkDocument("series-upcoming");
+    parent.act("absences").shows(".absences", "Leo").checkDocument("series-away");
     parent.until(select, "dialog [name=firstDay]", first.plusWeeks(2).toString()).confirm();
     parent.has(".later [aria-pressed=true]", 2);
 
