@@ -143,7 +143,7 @@
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
-      <version>4.14.1</version>
+      <version>4.11.1</version> <!-- 4.14.1 throws a TypeError on the view of invitation links. -->
       <scope>test</scope>
       <exclusions>
         <!-- The tests use only its script. -->

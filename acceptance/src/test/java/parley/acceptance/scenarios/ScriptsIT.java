@@ -242,11 +242,11 @@ class ScriptsIT {
 
   @Test
   void rootGetsMissingToolsInstalledAndIsToldSo(@TempDir Path tools) throws Exception {
-    have(tools, "javac", "apt-get");
+    have(tools, "mvn", "apt-get");
     be(tools, 0);
     CommandRun.Result result = installTools(tools, "build").orThrow();
-    assertThat(result.errors()).startsWith("parley: ").contains("maven").hasLineCount(1);
-    assertThat(result.output()).containsPattern("apt-get install .*maven\n");
+    assertThat(result.errors()).startsWith("parley: ").contains("jdk").hasLineCount(1);
+    assertThat(result.output()).containsPattern("apt-get install .*jdk-headless\n");
   }
 
   @Test
