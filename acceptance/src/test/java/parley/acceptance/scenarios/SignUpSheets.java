@@ -293,14 +293,14 @@ interface SignUpSheets extends Operated {
 
     coach.act("change-following").fill("dialog [name=location]", "Gym");
     coach.until(select, "dialog [name=startTime]", first + "T18:00");
-    coach.checkDocument("series-change").confirm().has(".series-effects li", 20);
+    coach.checkDocument("series-change").act("confirm").has(".series-effects li", 20);
     coach.checkDocument("series-effects").tap(CONFIRM_ON_TOP).shows(".later:last-child", "Gym");
     coach.tap(".later [data-action=skip-date]").has(".later s", 1);
     coach.tap("[aria-label=Me] button").shows(".counts", "Yes 3").has("[aria-label=Me]", 1);
     coach.checkDocument("series-events").act("restore-date").lacks(".later s");
     coach.tap(".later [data-action=end-series]").confirm().lacks(".later");
     coach.act("last-day").until(select, "dialog [name=lastDay]", first.plusWeeks(2).toString());
-    coach.confirm().tap(CONFIRM_ON_TOP).has(".later", 2).tap(".upcoming h2 a");
+    coach.act("confirm").has(".series-effects").tap(CONFIRM_ON_TOP).has(".later", 2).tap(".upcoming h2 a");
     coach.has("main .large").checkDocument("series-date").act("names");
     coach.has("dialog [data-user=jana]", 2).shows("dialog", "Mia").checkDocument("series-names");
     coach.tap("[data-user=jana] [data-action=answer-for]").tap("[name=choice0][value='1']");

@@ -123,6 +123,8 @@ class UnpluggedClientIT {
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
+            "--enable-native-access=ALL-UNNAMED",
+            "-Dsun.misc.unsafe.memory.access=allow",
             "-cp",
             System.getProperty("java.class.path"),
             RealHosts.home().resolve("design/clients/Chat.java").toString(),
