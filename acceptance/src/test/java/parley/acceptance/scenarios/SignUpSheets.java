@@ -300,12 +300,17 @@ interface SignUpSheets extends Operated {
     coach.checkDocument("series-events").act("restore-date").lacks(".later s");
     coach.tap(".later [data-action=end-series]").confirm().lacks(".later");
     coach.act("last-day").until(select, "dialog [name=lastDay]", first.plusWeeks(2).toString());
-    coach.act("confirm").has(".series-effects").tap(CONFIRM_ON_TOP).has(".later", 2).tap(".upcoming h2 a");
+    coach
+        .act("confirm")
+        .has(".series-effects")
+        .tap(CONFIRM_ON_TOP)
+        .has(".later", 2)
+        .tap(".upcoming h2 a");
     coach.has("main .large").checkDocument("series-date").act("names");
     coach.has("dialog [data-user=jana]", 2).shows("dialog", "Mia").checkDocument("series-names");
     coach.tap("[data-user=jana] [data-action=answer-for]").tap("[name=choice0][value='1']");
     coach.checkDocument("series-answer-for").tap(CONFIRM_ON_TOP).has("dialog [data-user=jana]", 3);
-    parent.open("/groups/under12?show=events").shows(".sheet-status", "@");
+    parent.open("/groups/under12?show=events").shows(".sheet-status p", "@");
     parent.tap("[data-series] a").has("tbody tr", 4).has("td.absent", 1);
     parent.checkDocument("series-table").open("/upcoming");
     parent.act("add-person").act("remove-name").tap(CONFIRM_ON_TOP);

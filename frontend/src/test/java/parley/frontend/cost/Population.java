@@ -42,7 +42,7 @@ final class Population {
   private Population(FakeStore store, int size) {
     this.store = store;
     fans = IntStream.range(0, size).mapToObj(i -> "fan" + (10_000 + i)).toList();
-    someFans = fans.subList(0, Math.min(size * 2 / 5, 1_000 - MEMBERS.size()));
+    someFans = fans.subList(0, size * 2 / 5);
   }
 
   /** Returns the tokens, ids and indexes that rows refer to, by name. */

@@ -60,7 +60,8 @@ public final class Prices {
 
   private static void turn(int size, ListMultimap<Key, Price> into) throws IOException {
     play("prices.txt", School::fill, size, into);
-    play("requests.txt", Population::fill, size, into);
+    // In a larger one, rows that scan reach their limits.
+    play("requests.txt", Population::fill, Math.min(size, RequestCostTest.LARGE), into);
   }
 
   private static void play(
