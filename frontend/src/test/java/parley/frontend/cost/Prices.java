@@ -72,8 +72,13 @@ public final class Prices {
       throws IOException {
     try (PriceRun run = new PriceRun(store -> fill.apply(store, size))) {
       run.storageTasks().forEach((name, price) -> into.put(new Key(name, DAILY, false), price));
-      for (Row row : Row.read(file)) {
+      List<Row> rows = Row.read(file);
+      for (Row row : rows) {
         into.put(key(row), run.measure(row));
+        // All prices depend on the unit, so it is measured again beside each frequent read.
+        if (row.isRead() && row.option(Option.DAILY).isPresent()) {
+          into.put(key(rows.getFirst()), run.measure(rows.getFirst()));
+        }
       }
     }
   }
