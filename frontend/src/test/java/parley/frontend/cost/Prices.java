@@ -8,6 +8,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.math.Quantiles;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
