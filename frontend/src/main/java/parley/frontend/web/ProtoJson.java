@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import parley.frontend.cache.Memo;
 import parley.proto.v1.ListUpcomingResponse.Entry;
 import parley.proto.v1.Post;
+import parley.proto.v1.Talk;
 import parley.proto.v1.User;
 
 /**
@@ -107,9 +108,14 @@ final class ProtoJson {
     }
   }
 
-  /** Posts and users recur on many pages, and an open Upcoming reads its entries every 10 s. */
+  /**
+   * Posts, users and talks recur on many pages, and an open Upcoming reads its entries every 10 s.
+   */
   private static void writeNested(Message message, JsonWriter json) throws IOException {
-    if (message instanceof Post || message instanceof User || message instanceof Entry) {
+    if (message instanceof Post
+        || message instanceof User
+        || message instanceof Talk
+        || message instanceof Entry) {
       json.jsonValue(RECURRING.get(message, ProtoJson::encoded));
     } else {
       writeMessage(message, json);

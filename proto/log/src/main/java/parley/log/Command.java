@@ -98,8 +98,7 @@ public sealed interface Command
    * command has no user.
    */
   default String user() {
-    List<String> users = users();
-    return users.isEmpty() ? "" : users.get(0);
+    return CommandType.of(this).firstUser(this);
   }
 
   /**
@@ -150,6 +149,11 @@ public sealed interface Command
 
     /** Returns an encoded {@link More}. */
     ByteString more();
+
+    /** Returns at most how much memory the text and its additions take. */
+    default int contentBytes() {
+      return Character.BYTES * text().length() + more().size();
+    }
   }
 
   /** A command about an earlier post, which a lookup can return with it. */

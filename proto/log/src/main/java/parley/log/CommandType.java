@@ -1,5 +1,7 @@
 package parley.log;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import com.google.protobuf.DescriptorProtos.MessageOptions;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -58,6 +60,7 @@ final class CommandType {
 
   private final Map<String, MarkedField> fields = new LinkedHashMap<>();
   private final Map<String, Method> accessors = new LinkedHashMap<>();
+  private final List<String> userComponents;
   private final Constructor<?> constructor;
   private final Optional<String> sqlOther;
 
@@ -81,6 +84,8 @@ final class CommandType {
         MarkedField.ENTRIES.fields().get(field.getNumber()).fields().values()) {
       fields.put(marked.descriptor().getJsonName(), marked);
     }
+    userComponents =
+        List.copyOf(Maps.filterValues(fields, one -> one.holds() == Mark.Content.USER).keySet());
     sqlOther =
         field.getMessageType().getFields().stream()
             .filter(one -> one.getOptions().getExtension(LogOptions.sqlOther))
@@ -180,14 +185,19 @@ final class CommandType {
 
   List<String> users(Command command) {
     List<String> users = new ArrayList<>(2);
-    fields.forEach((name, marked) -> {
-      if (marked.holds() == Mark.Content.USER) {
-        Object value = get(command, name);
-        (value instanceof List<?> many ? many : List.of(value))
-            .forEach(user -> users.add((String) user));
-      }
-    });
+    for (String component : userComponents) {
+      Object value = get(command, component);
+      (value instanceof List<?> many ? many : List.of(value))
+          .forEach(user -> users.add((String) user));
+    }
     return List.copyOf(users);
+  }
+
+  /** Returns the first of the {@link #users}, or else an empty name. Each read asks for it. */
+  String firstUser(Command command) {
+    return !userComponents.isEmpty() && get(command, userComponents.get(0)) instanceof String first
+        ? first
+        : Iterables.getFirst(users(command), "");
   }
 
   Optional<Object> sqlOther(Command command) {

@@ -113,11 +113,6 @@ public interface PostCommands {
       return new Post(author, text, seconds, nanos, hasTime, key, timeMs, more, editedMs, index);
     }
 
-    /** Returns at most how much memory the text and its additions take. */
-    public int contentBytes() {
-      return Character.BYTES * text.length() + more.size();
-    }
-
     /** Returns the post as it is after an edit. */
     public Post after(EditPost edit) {
       return new Post(

@@ -1,7 +1,9 @@
 package parley.timelineservice.query;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -163,7 +165,7 @@ final class LookupQuery {
       request.getIndexesList().stream().filter(this::isMuted).forEach(reply::addMuted);
     }
     if (request.getWithMessages() && request.hasTalks()) {
-      addTalks(reply);
+      addTalks(reply, listed);
     }
     if (request.getWithCommands() || request.getWithPosts()) {
       SortedSet<Long> posts = add(listed, false, LookupQuery::post);
@@ -294,8 +296,25 @@ final class LookupQuery {
     }
   }
 
-  private void addTalks(LookupReply.Builder reply) {
-    TalksQuery query = new TalksQuery(request, reads, visibility);
+  /** Returns the part of the request's range that ends with the last index within the limit. */
+  private IndexRange firstOf(Collection<Long> indexes) {
+    IndexRange range = IndexRange.of(request);
+    return indexes.stream()
+        .sorted(range.order())
+        .skip(Math.max(0, request.getLimit() - 1))
+        .findFirst()
+        .map(range::through)
+        .orElse(range);
+  }
+
+  /**
+   * Adds the talks and their commands. A caller who also asks for lists merges both, and keeps as
+   * many entries as the limit. So only those are read.
+   *
+   * @param listed the indexes in the lists; loses those that the caller will not keep
+   */
+  private void addTalks(LookupReply.Builder reply, Set<Long> listed) {
+    TalksQuery query = new TalksQuery(request, firstOf(listed), reads, visibility);
     List<Talk> talks = query.talks();
     reply
         .addAllTalks(talks)
@@ -306,11 +325,15 @@ final class LookupQuery {
                     .allowsTalk(request.getCaller(), request.getTalks().getOthersList()))
         .setUnreadTalks(request.getTalks().getWithoutUnread() ? 0 : query.unread())
         .setTalksIncomplete(query.isIncomplete());
+    SortedSet<Long> positions =
+        talks.stream().map(query::position).collect(Collectors.toCollection(TreeSet::new));
+    if (!listed.isEmpty()) {
+      IndexRange kept = firstOf(Sets.union(listed, positions));
+      listed.removeIf(index -> !kept.contains(index));
+      positions.removeIf(index -> !kept.contains(index));
+    }
     if (request.getWithCommands()) {
-      add(
-          talks.stream().map(query::position).collect(Collectors.toCollection(TreeSet::new)),
-          true,
-          command -> 0);
+      add(positions, true, command -> 0);
     }
   }
 

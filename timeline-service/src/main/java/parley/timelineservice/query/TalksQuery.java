@@ -45,6 +45,7 @@ final class TalksQuery {
   private record Seat(long talk, long readIndex, long lastIndex) {}
 
   private final LookupRequest request;
+  private final IndexRange range;
   private final TimelineReads reads;
   private final Community community;
   private final Visibility visibility;
@@ -58,7 +59,11 @@ final class TalksQuery {
   private int commandsRead;
   private boolean isIncomplete;
 
-  TalksQuery(LookupRequest request, TimelineReads reads, Visibility visibility) {
+  /**
+   * @param range the positions of the talks that a page may have
+   */
+  TalksQuery(LookupRequest request, IndexRange range, TimelineReads reads, Visibility visibility) {
+    this.range = range;
     this.request = request;
     this.reads = reads;
     this.visibility = visibility;
@@ -66,7 +71,7 @@ final class TalksQuery {
     caller = community.users().id(request.getCaller());
     appliedIndex = Math.max(request.getAppliedIndex(), request.getUpToIndex());
     // An older talk can be unread, but not on the page.
-    long behind = request.getTalks().getWithoutUnread() ? request.getBehindIndex() : 0;
+    long behind = request.getTalks().getWithoutUnread() ? range.low() : 0;
     seats = asksForOne() ? List.of() : seats(ownTalks(community.talks().of(caller)), behind);
   }
 
@@ -152,7 +157,7 @@ final class TalksQuery {
           !request.getOldest()
               && page.size() == request.getLimit()
               && position(page.last()) > seat.lastIndex();
-      if (isFull || seat.lastIndex() <= request.getBehindIndex()) {
+      if (isFull || seat.lastIndex() <= range.low()) {
         break;
       }
       if (commandsRead >= READ_MAX) {
@@ -160,7 +165,7 @@ final class TalksQuery {
         break;
       }
       Talk talk = read(seat);
-      if (position(talk) > request.getBehindIndex() && position(talk) <= request.getUpToIndex()) {
+      if (range.contains(position(talk))) {
         page.add(talk);
       }
       if (page.size() > request.getLimit()) {

@@ -19,12 +19,12 @@ import parley.timelineservice.store.tables.EffectiveSlot;
  */
 final class CommandReader {
 
-  /** A post as it was when the timeline had so many removals and edits. */
+  /** An entry as it was when the timeline had so many removals and edits. */
   private record CachedPost(Entry entry, long removalCount, long editCount) {}
 
   /**
-   * Decoded posts by index, which all readers of a timeline share. It needs no invalidation: after
-   * any removal or edit, each post is checked again when it is read.
+   * Decoded posts, direct messages and reactions by index, which all readers of a timeline share.
+   * It needs no invalidation: after any removal or edit, each one is checked again when it is read.
    */
   static final class PostCache {
     private final Doorkeeper doorkeeper = new Doorkeeper();
@@ -32,7 +32,7 @@ final class CommandReader {
         Caffeine.newBuilder()
             .executor(Runnable::run)
             .maximumWeight(Math.min(CACHE_BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE))
-            .weigher((Long index, CachedPost post) -> bytes((Command.Post) post.entry.command()))
+            .weigher((Long index, CachedPost post) -> bytes(post.entry.command()))
             .build();
   }
 
@@ -69,8 +69,16 @@ final class CommandReader {
     lasting = new LastingCommands(community, removals);
   }
 
-  private static int bytes(Command.Post post) {
-    return ENTRY_BYTES + post.contentBytes();
+  private static int bytes(Command command) {
+    return ENTRY_BYTES + (command instanceof Command.Written written ? written.contentBytes() : 0);
+  }
+
+  /** Returns whether pages show an entry often, and only a removal or an edit can change it. */
+  private static boolean isWorthCaching(Entry entry) {
+    return switch (entry.command()) {
+      case Command.Post _, Command.TalkMessage _, Command.React _ -> !entry.isAdministration();
+      default -> false;
+    };
   }
 
   /** Returns the entry at an applied index, or null if it was removed. */
@@ -93,9 +101,7 @@ final class CommandReader {
     if (!lasting.has(index, entry)) {
       return null;
     }
-    if (entry.command() instanceof Command.Post
-        && !entry.isAdministration()
-        && posts.doorkeeper.admits(Long.hashCode(index))) {
+    if (isWorthCaching(entry) && posts.doorkeeper.admits(Long.hashCode(index))) {
       posts.byIndex.put(index, new CachedPost(entry, removalCount, editCount));
     }
     boolean isDeedWithoutText = entry.isAdministration() && removals.hasText(index);

@@ -161,6 +161,23 @@ class TalksQueryTest {
   }
 
   @Test
+  void talksBesideAListAreReadOnlyAsFarAsTheMergedPageReaches() {
+    send("ann", 0, "bob");
+    commit(new Command.Follow("ann", "bob", 1));
+    long follow = commit(new Command.Follow("cy", "bob", 1));
+    long talk = send("cy", 0, "bob");
+    LookupRequest.Builder page =
+        as("bob")
+            .addKeys(PostingKind.NOTICES.key(timeline.reads().community().users().id("bob")))
+            .setTalks(LookupRequest.Talks.newBuilder().setByNews(true).setWithoutUnread(true))
+            .setLimit(2);
+
+    assertThat(talks(page)).containsExactly(talk);
+    assertThat(commands(page)).containsExactly(follow, talk);
+    assertThat(commands(page.setLimit(4))).hasSize(4);
+  }
+
+  @Test
   void mutedAndBlockedPeopleMakeNothingUnread() {
     long talk = send("ann", 0, "bob", "cy", "dee");
     assertThat(queries.lookup(talksOf("bob").build()).getUnreadTalks()).isOne();

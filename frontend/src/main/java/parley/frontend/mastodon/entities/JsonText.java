@@ -52,6 +52,11 @@ public final class JsonText {
             .toArray());
   }
 
+  /** Renders an id: see {@link Json#id}. */
+  static JsonText id(long id) {
+    return new JsonText(ascii('"' + Json.id(id) + '"'));
+  }
+
   public static JsonText array(List<JsonText> elements) {
     List<byte[]> all = new ArrayList<>();
     all.add(BEGIN_ARRAY);

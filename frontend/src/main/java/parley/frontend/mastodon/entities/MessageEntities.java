@@ -63,22 +63,30 @@ public record MessageEntities(Entities entities) {
             .setReplyTo(message.getReplyTo() == 0 ? first : message.getReplyTo())
             .setReplyToAuthor(message.getReplyToAuthor())
             .build();
+    return entities.renderer().message(entities, post, () -> differences(post));
+  }
+
+  /** Returns the fields in which the Status of a message differs from that of a post. */
+  private Object[] differences(Post message) {
     String url = entities.origin() + "/messages/" + message.getIndex();
     // The author of a post that it refers to may be none of its people.
     List<JsonObject> mentions =
-        people.stream().map(entities.users()::get).map(entities.accounts()::mention).toList();
-    return entities.status(
-        post,
-        "url",
-        url,
-        "uri",
-        url,
-        "visibility",
-        DIRECT,
-        "quote_approval",
-        QuoteEntities.NOT_QUOTABLE,
-        "mentions",
-        mentions);
+        message.getMentionsList().stream()
+            .map(entities.users()::get)
+            .map(entities.accounts()::mention)
+            .toList();
+    return new Object[] {
+      "url",
+      url,
+      "uri",
+      url,
+      "visibility",
+      DIRECT,
+      "quote_approval",
+      QuoteEntities.NOT_QUOTABLE,
+      "mentions",
+      mentions
+    };
   }
 
   /**
@@ -88,20 +96,18 @@ public record MessageEntities(Entities entities) {
   public JsonText conversation(Talk talk, String self) {
     List<String> others =
         talk.getPeopleList().stream().filter(entities.users()::containsKey).toList();
-    return JsonText.object(
-        "id",
-        id(talk.getId()),
-        "unread",
-        talk.getUnread(),
-        "accounts",
+    List<JsonText> accounts =
         (others.isEmpty() ? List.of(self) : others)
             .stream()
                 .map(entities.users()::get)
                 .filter(Objects::nonNull)
                 .map(entities.accounts()::account)
-                .toList(),
-        "last_status",
-        isKnown(talk.getLastMessage()) ? status(talk.getLastMessage()) : null);
+                .toList();
+    return JsonText.object("id", id(talk.getId()), "unread", talk.getUnread())
+        .with("accounts", JsonText.array(accounts))
+        .with(
+            "last_status",
+            isKnown(talk.getLastMessage()) ? status(talk.getLastMessage()) : JsonText.NULL);
   }
 
   /** Returns a talk as it is right after a new message. */

@@ -92,7 +92,10 @@ public record NotificationEntities(
                 "created_at",
                 time(one.getTime()))
             .with("account", account(one));
-    JsonText entity = status(one).map(status -> plain.with("status", status)).orElse(plain);
+    return withReport(status(one).map(status -> plain.with("status", status)).orElse(plain), one);
+  }
+
+  private JsonText withReport(JsonText entity, Notification one) {
     return report(one).map(report -> entity.with("report", JsonText.of(report))).orElse(entity);
   }
 
@@ -118,7 +121,7 @@ public record NotificationEntities(
   public JsonText grouped() {
     Map<Long, JsonText> accounts = new LinkedHashMap<>();
     Map<Long, JsonText> statuses = new LinkedHashMap<>();
-    List<JsonObject> groups = new ArrayList<>();
+    List<JsonText> groups = new ArrayList<>();
     for (Notification one : known()) {
       List<User> found =
           one.getSummary().getUsersList().stream()
@@ -126,23 +129,19 @@ public record NotificationEntities(
               .filter(Objects::nonNull)
               .toList();
       List<User> sample = found.isEmpty() ? List.of(orDeleted(one.getUser())) : found;
-      sample.forEach(user -> accounts.put(user.getId(), entities.accounts().account(user)));
-      JsonObject group = group(one.hasSummary() ? one.getSummary() : alone(one));
-      group.addProperty("type", NotificationKind.mastodonType(one.getKind()));
-      group.add(
-          "sample_account_ids", Json.array(Lists.transform(sample, user -> id(user.getId()))));
+      sample.forEach(
+          user -> accounts.computeIfAbsent(user.getId(), _ -> entities.accounts().account(user)));
+      JsonText group = group(one, one.hasSummary() ? one.getSummary() : alone(one), sample);
       long statusId = one.hasPost() ? one.getPost().getIndex() : one.getMessage().getIndex();
-      status(one)
-          .ifPresent(status -> {
-            statuses.put(statusId, status);
-            group.addProperty("status_id", id(statusId));
-          });
-      report(one).ifPresent(report -> group.add("report", report));
-      groups.add(group);
+      if (statusId != 0) {
+        statuses.computeIfAbsent(statusId, _ -> status(one).orElseThrow());
+        group = group.with("status_id", JsonText.id(statusId));
+      }
+      groups.add(withReport(group, one));
     }
     return JsonText.of("accounts", JsonText.array(List.copyOf(accounts.values())))
         .with("statuses", JsonText.array(List.copyOf(statuses.values())))
-        .with("notification_groups", JsonText.array(Lists.transform(groups, JsonText::of)));
+        .with("notification_groups", JsonText.array(groups));
   }
 
   private static Notification.Summary alone(Notification one) {
@@ -156,14 +155,16 @@ public record NotificationEntities(
         .build();
   }
 
-  private static JsonObject group(Notification.Summary summary) {
-    return object(
+  private static JsonText group(Notification one, Notification.Summary summary, List<User> sample) {
+    return JsonText.object(
         "group_key", summary.getKey(),
         "notifications_count", summary.getCount(),
         "most_recent_notification_id", summary.getNewestIndex(),
         "page_min_id", id(summary.getPageOldestIndex()),
         "page_max_id", id(summary.getPageNewestIndex()),
-        "latest_page_notification_at", time(summary.getPageNewestTime()));
+        "latest_page_notification_at", time(summary.getPageNewestTime()),
+        "type", NotificationKind.mastodonType(one.getKind()),
+        "sample_account_ids", Lists.transform(sample, user -> id(user.getId())));
   }
 
   /**
@@ -171,12 +172,11 @@ public record NotificationEntities(
    * name, because apps and grouped notifications keep one account for each id.
    */
   private User orDeleted(String name) {
+    if (entities.users().containsKey(name)) {
+      return entities.users().get(name);
+    }
     long id = Hashing.farmHashFingerprint64().hashUnencodedChars(name).asLong() | Long.MIN_VALUE;
-    return entities
-        .users()
-        .getOrDefault(
-            name,
-            User.newBuilder().setId(id).setName(name).setDisplayName(name + " (deleted)").build());
+    return User.newBuilder().setId(id).setName(name).setDisplayName(name + " (deleted)").build();
   }
 
   /** Apps add a streamed notification to the group with this key. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import parley.frontend.cache.Memo;
 import parley.proto.v1.Post;
@@ -52,11 +53,30 @@ public final class StatusRenderer {
         changes.length > 0 || post.hasPoll() || post.hasQuote()
             ? changed(entities.statusFields(post), changes)
             : fragments.get(
-                new Key(entities.origin(), post, named(entities, post), !entities.knowsBlur()),
-                key -> JsonText.object(entities.statusFields(post)));
+                key(entities, post), key -> JsonText.object(entities.statusFields(post)));
+    return complete(entities, post, fields, boosted);
+  }
+
+  /**
+   * Renders the post that stands for a direct message. No real post has its index.
+   *
+   * @param changes returns the fields that differ from a post's. They depend only on the key
+   */
+  JsonText message(Entities entities, Post post, Supplier<Object[]> changes) {
+    JsonText fields =
+        fragments.get(
+            key(entities, post), key -> changed(entities.statusFields(post), changes.get()));
+    return complete(entities, post, fields, JsonText.NULL);
+  }
+
+  private JsonText complete(Entities entities, Post post, JsonText fields, JsonText boosted) {
     return fields
         .append(ACCOUNT, account(entities.accounts(), entities.users().get(post.getAuthor())))
         .append(REBLOG, boosted);
+  }
+
+  private static Key key(Entities entities, Post post) {
+    return new Key(entities.origin(), post, named(entities, post), !entities.knowsBlur());
   }
 
   /**

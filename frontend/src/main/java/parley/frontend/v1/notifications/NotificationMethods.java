@@ -1,16 +1,13 @@
 package parley.frontend.v1.notifications;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -36,7 +33,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkNews;
-import parley.log.GroupRef;
 import parley.log.NoticeGroup;
 import parley.log.ScheduledPosts;
 import parley.log.TokenScope;
@@ -47,6 +43,7 @@ import parley.proto.v1.Notification;
 import parley.proto.v1.Notification.Kind;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
+import parley.proto.v1.TalkMessage;
 import parley.proto.v1.User;
 
 /** Answers ListNotifications, and reads the same for phones. */
@@ -69,7 +66,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
     NamedUser user = call.user("user", request.getUser());
     int size = PageSize.of(request.getPageSize());
     NotificationFilter.of(user.name(), request); // Refuses bad input before any read.
-    // The page merges three lists, which must end at the same index.
+    // The page merges several lists, which must end at the same index.
     Stretch range =
         pages
             .range(call, ResumeToken.NOTIFICATIONS, request.getPageToken(), request.getRange())
@@ -94,7 +91,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
       NotificationPage page,
       NotificationRules rules,
       PostDetails details,
-      TalkNews.Page news,
+      Map<Long, TalkMessage> messages,
       Reader reader) {}
 
   /** Asks for the messages, the announcements and the user's own list in one call. */
@@ -107,10 +104,6 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
       int size) {
     String user = request.getUser();
     Reader own = call.readerAs(user);
-    Supplier<TalkNews.Page> news =
-        request.getWithMessages()
-            ? talkNews.begin(call, new NamedUser("user", user), account, range, size)
-            : () -> TalkNews.Page.empty(size);
     // They are read apart from the user's own list, because other rules hide them.
     Supplier<List<Posting>> announced =
         request.getWithAnnouncements()
@@ -127,16 +120,28 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
     if (!request.getWithoutDetails()) {
       page.with(details);
     }
-    Lookup.Found first = call.ask(reader, page.firstQuestion(range));
-    List<Posting> others = new ArrayList<>(postings(news.get()));
-    announced
-        .get()
-        .forEach(
-            one -> others.add(Posting.other(one.index(), one.group(), one.command(), one.post())));
-    page.with(others, news.get().size());
+    Lookup.Found first;
+    Reader lister = reader;
+    if (request.getWithMessages()) {
+      NamedUser named = new NamedUser("user", user);
+      first =
+          talkNews
+              .talks()
+              .begin(call, named, account, page.withTalkNews().firstQuestion(range))
+              .get();
+      lister = talkNews.talks().reader(call, named, account.get());
+    } else {
+      first = call.ask(reader, page.firstQuestion(range));
+    }
+    page.with(
+        announced.get().stream()
+            .map(one -> Posting.other(one.index(), one.group(), one.command(), one.post()))
+            .toList());
     NotificationPage found =
-        NotificationPage.of(call.ask(reader, page.resume(first)), filter, range);
-    return new Draft(found, rules, details, news.get(), reader);
+        NotificationPage.of(call.ask(lister, page.resume(first)), filter, range);
+    Map<Long, TalkMessage> messages =
+        call.ask(lister, talkNews.messages(user, page, found.entries()));
+    return new Draft(found, rules, details, messages, reader);
   }
 
   private ListNotificationsResponse complete(
@@ -171,7 +176,7 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
             own,
             page.entries().stream()
                 .map(one ->
-                    encode(one, page.filter(), post -> posts.get(post.getIndex()), draft.news))
+                    encode(one, page.filter(), post -> posts.get(post.getIndex()), draft.messages))
                 .filter(draft.rules::keeps)
                 .map(one -> withSummary(one, summaries))
                 .toList());
@@ -233,46 +238,44 @@ public record NotificationMethods(Pages pages, PersonalRulesCache personal, Talk
    */
   public Query<Slice<Notification>> readForPhones(
       PendingCall call, String user, PrivateAccount account, Stretch stretch, Set<Kind> kinds) {
+    Query<Slice<Notification>> pushed =
+        personal
+            .of(user)
+            .flatMap(own -> pushed(new NotificationRules(user, own), account.id(), stretch, kinds));
     return talkNews
-        .read(call, new NamedUser("user", user), account, stretch, FOR_PHONES_AT_ONCE)
-        .flatMap(news ->
-            personal
-                .of(user)
-                .flatMap(own ->
-                    pushed(new NotificationRules(user, own), account.id(), stretch, kinds, news)));
-  }
-
-  private static Query<Slice<Notification>> pushed(
-      NotificationRules rules, int userId, Stretch stretch, Set<Kind> kinds, TalkNews.Page news) {
-    NotificationFilter filter = new NotificationFilter(rules.user(), kinds, KnownKinds.ALL);
-    Function<Posting, Notification> plain = one -> encode(one, filter, post -> post, news);
-    return rules
-        .select(userId, filter, news.size())
-        .with(postings(news), news.size())
-        .read(stretch)
-        .as(reader -> reader.withoutMutedBy(rules.user()))
+        .talks()
+        .ifProven(call, new NamedUser("user", user), account, pushed)
         .flatMap(page ->
-            NotificationMapping.withPlacedPeople(
-                    page.entries().stream().map(plain).filter(rules::isPushed).toList())
+            NotificationMapping.withPlacedPeople(page.entries())
                 .map(all -> new Slice<>(all, page.next())));
   }
 
-  private static List<Posting> postings(TalkNews.Page news) {
-    return news.commands().entrySet().stream()
-        .map(one -> Posting.other(one.getKey(), GroupRef.NONE, one.getValue(), Optional.empty()))
-        .toList();
+  private Query<Slice<Notification>> pushed(
+      NotificationRules rules, int userId, Stretch stretch, Set<Kind> kinds) {
+    NotificationFilter filter = new NotificationFilter(rules.user(), kinds, KnownKinds.ALL);
+    PostingPage page = rules.select(userId, filter, FOR_PHONES_AT_ONCE).withTalkNews();
+    return page.read(stretch)
+        .flatMap(found ->
+            talkNews
+                .messages(rules.user(), page, found.entries())
+                .map(messages ->
+                    found.entries().stream()
+                        .map(one -> encode(one, filter, post -> post, messages))
+                        .filter(rules::isPushed)
+                        .toList())
+                .map(all -> new Slice<>(all, found.next())));
   }
 
   private static Notification encode(
       Posting posting,
       NotificationFilter filter,
       UnaryOperator<Post> detailed,
-      TalkNews.Page news) {
+      Map<Long, TalkMessage> messages) {
     NotificationKind row = filter.row(posting);
     Notification.Builder notification =
         NotificationMapping.describe(row, posting).setIndex(posting.index()).setKind(row.kind());
     if (notification.getKind() == Kind.MESSAGE) {
-      notification.setMessage(news.messages().get(posting.index()));
+      notification.setMessage(messages.get(posting.index()));
     }
     long timeMs = posting.deed().isNone() ? posting.command().timeMs() : posting.deed().timeMs();
     PostMapping.timeIfAny(timeMs).ifPresent(notification::setTime);

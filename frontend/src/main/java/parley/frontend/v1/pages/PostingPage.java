@@ -19,6 +19,7 @@ import parley.log.Entry;
 import parley.log.GroupRef;
 import parley.log.Precondition;
 import parley.proto.store.Expected;
+import parley.proto.store.Talk;
 import parley.proto.v1.Post;
 
 /**
@@ -83,6 +84,7 @@ public final class PostingPage {
   public enum Source {
     /** See {@link PostingPage#with}. */
     OTHERS,
+    /** The lists that the page was created for, or {@link PostingPage#withTalkNews}. */
     KEYS,
     /** See {@link Lookup#postAlerts}. */
     POST_ALERTS
@@ -99,13 +101,17 @@ public final class PostingPage {
   /** The posts without details, by index. Many reactions share one. */
   private final Map<Long, Post> plain = new HashMap<>();
 
+  /** By the index of their news. */
+  private final Map<Long, Talk> talks = new HashMap<>();
+
   private Optional<PostDetails> details = Optional.empty();
   private Predicate<Posting> isShown = posting -> true;
   private UnaryOperator<Lookup> options = UnaryOperator.identity();
   private int bytesMax = PageSize.BYTES_MAX;
   private boolean isCount;
+  private boolean hasTalkNews;
   private long parent;
-  private int size;
+  private final int size;
   private boolean oldest;
 
   // The part that is still unread, and the limit of the last question.
@@ -161,16 +167,24 @@ public final class PostingPage {
     return postings.stream().map(Posting::post).flatMap(Optional::stream).toList();
   }
 
-  /**
-   * Adds entries from elsewhere, as if they were a further list.
-   *
-   * @param sizeMax the page has at most so many entries. Either these reach beyond that, or there
-   *     are no more
-   */
-  public PostingPage with(List<Posting> entries, int sizeMax) {
+  /** Adds entries from elsewhere, as if they were a further list. */
+  public PostingPage with(List<Posting> entries) {
     entries.forEach(one -> others.put(one.index(), one));
-    size = Math.min(size, sizeMax);
     return this;
+  }
+
+  /**
+   * Adds a further list: the newest message by somebody else in each talk of the reader, who must
+   * be allowed to read messages.
+   */
+  public PostingPage withTalkNews() {
+    hasTalkNews = true;
+    return this;
+  }
+
+  /** Returns the talk of a message from {@link #withTalkNews}; empty for other entries. */
+  public Optional<Talk> talk(Posting entry) {
+    return Optional.ofNullable(talks.get(entry.index()));
   }
 
   /** Lets the replica add the details of the page's posts. */
@@ -210,6 +224,9 @@ public final class PostingPage {
     if (isCount) {
       lookup.usuallyShort();
     }
+    if (hasTalkNews) {
+      lookup.talksWithNews();
+    }
     details.map(PostDetails::request).ifPresent(lookup::details);
     return options.apply(parent == 0 ? lookup : lookup.command(parent));
   }
@@ -223,6 +240,8 @@ public final class PostingPage {
     details.ifPresent(collector -> collector.add(found));
     List<List<Long>> lists = new ArrayList<>(found.lists());
     lists.add(others.keySet().stream().filter(index -> index > behind && index <= upTo).toList());
+    lists.add(Lists.transform(found.reply().getTalksList(), Talk::getNewsIndex));
+    found.reply().getTalksList().forEach(talk -> talks.put(talk.getNewsIndex(), talk));
     List<Long> indexes = joined(lists);
     long last = add(indexes, found);
     if (last != 0 || indexes.size() < limit || isCount && postings.size() == size) {
@@ -279,6 +298,7 @@ public final class PostingPage {
 
   private Source source(long index, Lookup.Found found) {
     return found.lists().size() == keys.size()
+            || talks.containsKey(index)
             || found.lists().stream().limit(keys.size()).anyMatch(list -> list.contains(index))
         ? Source.KEYS
         : Source.POST_ALERTS;

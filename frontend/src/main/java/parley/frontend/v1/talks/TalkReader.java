@@ -58,7 +58,8 @@ public record TalkReader(PersonalRulesCache personal) {
     return reader(call, user, call.actAs(user));
   }
 
-  Reader reader(Call call, NamedUser user, PrivateAccount account) {
+  /** Does the same for an account that the call has read. */
+  public Reader reader(Call call, NamedUser user, PrivateAccount account) {
     return call.await(then -> ifProven(call, user, account, then));
   }
 
@@ -81,13 +82,14 @@ public record TalkReader(PersonalRulesCache personal) {
   }
 
   /** Runs a query with the user's messages. Ends the call instead, unless it is proven. */
-  <T> Query<T> ifProven(PendingCall call, NamedUser user, PrivateAccount account, Query<T> query) {
+  public <T> Query<T> ifProven(
+      PendingCall call, NamedUser user, PrivateAccount account, Query<T> query) {
     return Query.<Reader>step((requester, then) -> ifProven(call, user, account, then))
         .flatMap(proven -> query.as(reader -> proven));
   }
 
   /** Does the same while the account is still being read. The answer waits for the check. */
-  <T> Supplier<T> begin(
+  public <T> Supplier<T> begin(
       Call call, NamedUser user, Supplier<PrivateAccount> account, Query<T> query) {
     Supplier<T> answer =
         call.caller().proves(user.name())
