@@ -41,7 +41,21 @@ async function open(browser = new Browser()) {
     }
     return { stream, seen };
   }
-  return { browser, tab, net, answerProbes, lateCall, watch };
+  /** Lets 3 s pass, in which the heartbeats of a stream stop and the tab leaves its host.  */
+  async function loseHost() {
+    const pending = browser.requests.splice(0);
+    await watch();
+    await browser.advance(2_000);
+    await answerProbes(SECOND);
+    await browser.advance(GRACE_MS + PAUSE_MS);
+    const [resumed] = browser.requests.splice(
+      browser.requests.findIndex(request => request.url.pathname === '/events'),
+      1,
+    );
+    await resumed.emit(event(3));
+    return { pending, repeated: browser.requests.splice(0) };
+  }
+  return { browser, tab, net, answerProbes, lateCall, watch, loseHost };
 }
 
 for (const [method, key] of [['GET'], ['POST', 'k']]) {
@@ -365,4 +379,71 @@ test('the outbox sends its next post only after one of both attempts is acknowle
   await hedge.answer({ index: '1', author: 'ann', text: 'one' });
   assert.ok(first.signal.aborted);
   assert.equal(browser.take().body.text, 'two');
+});
+
+/** The time from the end of `loseHost` until a call that began before it times out. */
+const REST_MS = 8_000 - 2_000 - GRACE_MS - PAUSE_MS;
+
+/** @param {{method: string, url: URL}[]} requests */
+const lines = requests => requests.map(({ method, url }) => `${method} ${url}`);
+
+for (const where of ['the same tab', 'another tab']) {
+  test(`a like moves with the tab, and taking it back in ${where} waits for the timeout of the first copy`, async () => {
+    const { browser, tab, loseHost } = await open();
+    const outbox = await tab.load('drafts/outbox.js');
+    outbox.wish('like', '7', true);
+    const { pending, repeated } = await loseHost();
+    assert.ok(pending[0].signal.aborted);
+    assert.deepEqual(lines(repeated), [`PUT ${SECOND}/v1/users/ann/reactions/like/7`]);
+    await repeated[0].answer({});
+
+    outbox.wish('like', '8', true);
+    await browser.take().answer({});
+
+    (where === 'the same tab' ? outbox : await browser.open().load('drafts/outbox.js')).wish('like', '7', false);
+    await browser.assertSilent(REST_MS - 1);
+    await browser.advance(1);
+    assert.equal(browser.take().method, 'DELETE');
+    await browser.advance(8_000 - REST_MS);
+    assert.equal(browser.stored['parley.abandoned'], '{}');
+  });
+}
+
+test('a follow moves with the tab, and holds back a block of that person', async () => {
+  const { browser, tab, loseHost } = await open();
+  const people = await tab.load('store/people.js');
+  people.setFollowing('bob', true);
+  const { repeated } = await loseHost();
+  assert.deepEqual(lines(repeated), [`PUT ${SECOND}/v1/users/ann/followees/bob?allowRequest=true`]);
+  people.setBlocked('bob', true);
+  await browser.assertSilent(REST_MS - 1);
+  await browser.advance(1);
+  assert.equal(browser.take().url.pathname, '/v1/users/ann/blocked/bob');
+});
+
+test('of two pending writes with one subject, only the first moves with the tab', async () => {
+  const { browser, net, loseHost } = await open();
+  net.call('PUT', '/call', { subject: 's' });
+  net.call('DELETE', '/call', { subject: 's' });
+  const { repeated } = await loseHost();
+  assert.deepEqual(lines(repeated), [`PUT ${SECOND}/call`]);
+  await browser.assertSilent(REST_MS);
+  await browser.advance(PAUSE_MS);
+  assert.equal(browser.take().method, 'DELETE');
+});
+
+test('a write waits for its timeout if the browser cannot hold back later ones', async () => {
+  const { tab, net, loseHost } = await open();
+  tab.window.localStorage = undefined;
+  net.call('PUT', '/call', { subject: 's' });
+  const { pending, repeated } = await loseHost();
+  assert.deepEqual([pending[0].signal.aborted, repeated], [false, []]);
+});
+
+test('a late write with a subject starts no check, and is not hedged', async () => {
+  const { browser, net } = await open();
+  net.call('PUT', '/call', { subject: 's' });
+  browser.take();
+  await browser.assertSilent(7_999);
+  assert.deepEqual(browser.probes, []);
 });

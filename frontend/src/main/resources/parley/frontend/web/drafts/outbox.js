@@ -320,6 +320,7 @@ export function wish(reaction, index, on) {
 async function sendWish(entry) {
   const { author, reaction, index, on } = entry;
   await call(on ? 'PUT' : 'DELETE', path`/v1/users/${author}/reactions/${reaction}/${index}`, {
+    subject: `${reaction} ${index}`,
     inBackground: true,
     isWanted: () => author === me(),
   });

@@ -108,7 +108,12 @@ export class PollState {
   async write(method, suffix, body) {
     const isWanted = () => me() === this.reader;
     try {
-      const poll = await call(method, this.address + suffix, { body, limited: method === 'PUT', isWanted });
+      const poll = await call(method, this.address + suffix, {
+        body,
+        subject: this.address,
+        limited: method === 'PUT',
+        isWanted,
+      });
       if (isWanted()) {
         learnPoll(this.index, poll, knownAt(poll));
       }

@@ -114,7 +114,7 @@ export function markSeen(index) {
   if (Number(index) >= Number(inbox.newestIndex)) {
     receive({ ...NOTHING, unreadTalks: inbox.unreadTalks }); // otherwise the cluster sends the new number
   }
-  call('PUT', path`/v1/users/${me()}/home/read`, { body: { notificationsIndex: index }, inBackground: true }).catch(() => {}); // the next visit sends it again
+  call('PUT', path`/v1/users/${me()}/home/read`, { body: { notificationsIndex: index }, subject: 'read notifications', inBackground: true }).catch(() => {}); // the next visit sends it again
 }
 
 hear({

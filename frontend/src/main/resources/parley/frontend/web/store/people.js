@@ -114,10 +114,15 @@ function reloadRelation(name) {
 export const learnOwnProfile = ({ name, displayName, about, picture, header, fields }) =>
   relate(name, { displayName, about, picture, header, fields });
 
+/** Returns the subject of all writes that change the reader's relationship to a person. @param {string} name */
+export const relationshipSubject = name => `relationship ${name}`;
+
 /** Follows a person, or asks to if the account is locked, or ends either. @param {string} name @param {boolean} follows */
 export async function setFollowing(name, follows) {
   const address = path`/v1/users/${me()}/followees/${name}`;
-  const { requested = false } = await (follows ? call('PUT', `${address}?allowRequest=true`) : call('DELETE', address));
+  const { requested = false } = await call(follows ? 'PUT' : 'DELETE', address + query({ allowRequest: follows }), {
+    subject: relationshipSubject(name),
+  });
   const { followedByViewer: before = false, followerCount = 0 } = knownOf(name);
   const followedByViewer = follows && !requested;
   const count = followerCount + Number(followedByViewer) - Number(before);
@@ -128,14 +133,18 @@ export async function setFollowing(name, follows) {
 /** @param {string} name @param {boolean} mutedByViewer */
 export async function setMuted(name, mutedByViewer, keepNotifications = false) {
   const option = query({ keepNotifications: mutedByViewer && keepNotifications });
-  await call(mutedByViewer ? 'PUT' : 'DELETE', path`/v1/users/${me()}/muted/${name}` + option);
+  await call(mutedByViewer ? 'PUT' : 'DELETE', path`/v1/users/${me()}/muted/${name}` + option, {
+    subject: relationshipSubject(name),
+  });
   relate(name, { mutedByViewer, muteEndTime: undefined, muteKeepsNotifications: keepNotifications });
   tell('outdated');
 }
 
 /** A block also ends the follows. @param {string} name @param {boolean} blockedByViewer */
 export async function setBlocked(name, blockedByViewer) {
-  await call(blockedByViewer ? 'PUT' : 'DELETE', path`/v1/users/${me()}/blocked/${name}`);
+  await call(blockedByViewer ? 'PUT' : 'DELETE', path`/v1/users/${me()}/blocked/${name}`, {
+    subject: relationshipSubject(name),
+  });
   relate(name, { blockedByViewer, followedByViewer: false, requestedByViewer: false, followsViewer: false });
   tell('outdated');
 }

@@ -3,7 +3,8 @@
  *
  * A late read, or a late write with a key, is *hedged*: it also goes to another host, and the first answer wins. Other
  * writes are not, because the loser could arrive later and undo the next write. That includes those with a `requestId`
- * in their body: the cluster forgets the id of a list or a filter when that is deleted.
+ * in their body: the cluster forgets the id of a list or a filter when that is deleted. A write with a `subject` is
+ * repeated as soon as the tab finds its host gone.
  *
  * Requests keep the default `credentials`, although the API reads no cookie: "omit" would open a second connection.
  */
@@ -11,6 +12,7 @@ import { tell } from '../base/events.js';
 import { changed } from '../base/follow.js';
 import { explain } from '../i18n/errors.js';
 import { t } from '../i18n/translate.js';
+import { holdMs, holdUntil } from './abandoned.js';
 import {
   ANSWER_MS,
   checkHost,
@@ -34,6 +36,7 @@ import { hasEnded, isExposed, token } from './session.js';
  * @typedef {object} Options
  * @property {object} [body]
  * @property {string} [key] lets the cluster recognize a repetition
+ * @property {string} [subject] what a write without a key sets. All writes that it could undo must have the same one
  * @property {string} [bearer] a token to send in place of the session's
  * @property {number} [patience] how many milliseconds the call goes on while no host answers
  * @property {boolean} [proving] whether the call checks a password, so that status 401 does not end the session
@@ -223,9 +226,27 @@ function hedged(base, attempt, startHedge, options) {
   });
 }
 
+/**
+ * Makes an attempt at a write, and abandons it if the tab finds the host gone.
+ *
+ * @param {string} base
+ * @param {(base: string, controller: Attempt) => Promise<any>} attempt
+ * @param {string} subject
+ */
+function untilGone(base, attempt, subject) {
+  const controller = new AbortController();
+  const deadline = Date.now() + ANSWER_MS;
+  const stopListening = onGone(base, () => holdUntil(subject, deadline) && controller.abort());
+  return attempt(base, controller).finally(stopListening);
+}
+
 /** Tries one host after the other. @param {string} method @param {string} address @param {Options} options */
 async function send(method, address, options) {
-  const { patience = 30_000, proving, key, read, isWanted = () => true } = options;
+  const { patience = 30_000, proving, key, subject, read, isWanted = () => true } = options;
+  const waitMs = subject && holdMs(subject);
+  if (waitMs) {
+    await new Promise(resolve => setTimeout(resolve, waitMs));
+  }
   const end = Date.now() + patience;
   let sent = 0;
   let mayHedge = true;
@@ -265,7 +286,11 @@ async function send(method, address, options) {
     };
     try {
       const isHedgeable = mayHedge && !read && (method === 'GET' || key);
-      const answer = await (isHedgeable ? hedged(base, attempt, startHedge, options) : attempt(base));
+      const answer = await (isHedgeable
+        ? hedged(base, attempt, startHedge, options)
+        : subject
+          ? untilGone(base, attempt, subject)
+          : attempt(base));
       budget = Math.min(BUDGET_MAX, budget + 1);
       if (skipped && Date.now() - began < LATE_MS) {
         useHost(base); // neither the link nor the cluster is slow, so the tab's host is cut off from the others

@@ -102,7 +102,7 @@ export async function markRead(post) {
   const reader = me();
   const version = versionOf(post);
   const body = { announcement: post.index, announcementVersion: known.get(post.index)?.version };
-  await call('PUT', path`/v1/users/${me()}/home/read`, { body });
+  await call('PUT', path`/v1/users/${me()}/home/read`, { body, subject: `read announcement ${post.index}` });
   if (reader === me()) {
     remember(`announced.${me()}`, [...remembered(), version].slice(-REMEMBERED_MAX));
     changed();

@@ -197,6 +197,7 @@ export async function talkView(index, go) {
       readIndex = log.newestIndex;
       await call('PUT', path`/v1/users/${me()}/home/read`, {
         body: { talk: id, talkIndex: String(readIndex) },
+        subject: `read talk ${id}`,
         patience: Infinity,
         inBackground: true,
         isWanted: () => me() === reader,

@@ -1,6 +1,6 @@
 /** Matches rows with accounts, and imports them through the ordinary calls. Importing a row twice changes nothing. */
 import { t } from '../../i18n/translate.js';
-import { changePerson, knownOf, setBlocked, setFollowing, setMuted } from '../../store/people.js';
+import { changePerson, knownOf, relationshipSubject, setBlocked, setFollowing, setMuted } from '../../store/people.js';
 import { call, path, query, Refused } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { createList, listAddress, loadLists } from '../lists/dialogs.js';
@@ -72,7 +72,10 @@ async function rowImporter(kind) {
     const waits = ['follows', 'lists'].includes(kind) && Boolean(knownOf(user.name).requestedByViewer);
     const body = { hideBoosts: hideBoosts || undefined, notify: (!waits && notify) || undefined };
     if (body.hideBoosts || body.notify) {
-      const relationship = await call('PATCH', path`/v1/users/${me()}/relationships/${user.name}`, { body });
+      const relationship = await call('PATCH', path`/v1/users/${me()}/relationships/${user.name}`, {
+        body,
+        subject: relationshipSubject(user.name),
+      });
       changePerson(user.name, { relationship });
     }
     const id = lists.get(list);

@@ -2,7 +2,7 @@
 import { tell } from '../../base/events.js';
 import { follow } from '../../base/follow.js';
 import { t } from '../../i18n/translate.js';
-import { displayName, knownOf, learnRelationship } from '../../store/people.js';
+import { displayName, knownOf, learnRelationship, relationshipSubject } from '../../store/people.js';
 import { call, knownAt, path, query, tick, writes } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { actionButton } from '../../widgets/action.js';
@@ -50,7 +50,11 @@ export async function loadRelationship({ id, name }) {
 async function saveRelationship(name, body) {
   const at = tick();
   const address = path`/v1/users/${me()}/relationships/${name}`;
-  learnRelationship(name, await call('PATCH', address, { body, limited: true }), at);
+  learnRelationship(
+    name,
+    await call('PATCH', address, { body, subject: relationshipSubject(name), limited: true }),
+    at,
+  );
 }
 
 /** Creates the switch for post alerts. The style sheet shows it only while the reader follows the person. @param {string} name */

@@ -191,7 +191,7 @@ export function homeView({ place, onwaiting }) {
     if (seen > readIndex) {
       readIndex = seen;
       // The next attempt includes it.
-      call('PUT', `${address}/read`, { body: { index: String(seen) }, inBackground: true }).catch(reportFault);
+      call('PUT', `${address}/read`, { body: { index: String(seen) }, subject: 'read home', inBackground: true }).catch(reportFault);
     }
   });
   const endListening = hear({ posted: ({ detail }) => detail.author === name && !isKeptOut(detail) && feed.add([detail]) });
