@@ -12,6 +12,9 @@ const BEAT = ': heartbeat 1000\n';
 /** @param {number} id */
 const event = id => `id: ${id}\ndata: ${id}\n\n`;
 
+/** @param {{method: string, url: URL}[]} requests */
+const lines = requests => requests.map(({ method, url }) => `${method} ${url}`);
+
 async function open(browser = new Browser()) {
   const tab = browser.open();
   const net = await tab.load('transport/call.js', 'transport/hosts.js', 'transport/stream.js', 'transport/upload.js');
@@ -61,14 +64,35 @@ async function open(browser = new Browser()) {
 for (const [method, key] of [['GET'], ['POST', 'k']]) {
   test(`a late ${method} also goes to a host that answers, and the tab leaves its silent host`, async () => {
     const { browser, net, lateCall } = await open();
-    const { result, first, hedge } = await lateCall([THIRD], method, { key });
-    assert.deepEqual([hedge.url.origin, hedge.key], [THIRD, key]);
+    const { result, first, hedge } = await lateCall([SECOND], method, { key });
+    assert.deepEqual([hedge.url.origin, hedge.key], [SECOND, key]);
     await hedge.answer({ index: 7 });
     assert.equal((await result).index, 7);
     assert.ok(first.signal.aborted);
     assert.equal(net.hostInUse(), OWN);
     await browser.assertSilent(GRACE_MS);
-    assert.deepEqual([net.hostInUse(), net.connection.state], [THIRD, 'connected']);
+    assert.deepEqual([net.hostInUse(), net.connection.state], [SECOND, 'connected']);
+  });
+}
+
+test('a check asks one other host, if that answers in time', async () => {
+  const { browser, net } = await open();
+  net.checkHost(OWN);
+  await browser.advance(LATE_MS - 1);
+  await browser.probes[1].answer({});
+  await browser.advance(8_000);
+  assert.deepEqual(lines(browser.probes), [`GET ${OWN}/livez`, `GET ${SECOND}/livez`]);
+});
+
+for (const what of ['fails', 'is late']) {
+  test(`a check asks a further host if the first ${what}`, async () => {
+    const { browser, net, answerProbes } = await open();
+    const other = net.checkHost(OWN);
+    await (what === 'fails' ? browser.probes[1].fail() : browser.advance(LATE_MS));
+    await answerProbes(THIRD);
+    assert.equal(await other, THIRD);
+    await browser.advance(GRACE_MS);
+    assert.equal(net.hostInUse(), THIRD);
   });
 }
 
@@ -180,7 +204,7 @@ test('calls that are late together share one check, and those beyond the budget 
   }
   browser.requests.length = 0;
   await browser.advance(LATE_MS);
-  assert.equal(browser.probes.length, 3);
+  assert.equal(browser.probes.length, 2);
   await answerProbes(SECOND);
   assert.equal(browser.requests.length, 5);
   await browser.advance(GRACE_MS + PAUSE_MS);
@@ -237,10 +261,10 @@ test('a stream whose heartbeats stop resumes at another host after 3 s, without 
   await browser.advance(1_999);
   assert.deepEqual(browser.probes, []);
   await browser.advance(1);
-  await answerProbes(THIRD);
+  await answerProbes(SECOND);
   await browser.advance(GRACE_MS + PAUSE_MS);
   const resumed = browser.take();
-  assert.equal(resumed.url.href, `${THIRD}/events?cursor=2`);
+  assert.equal(resumed.url.href, `${SECOND}/events?cursor=2`);
   await resumed.emit(event(3));
   assert.deepEqual(seen, [2, 3]);
 });
@@ -322,10 +346,10 @@ test('an upload goes to the host that has answered', async () => {
   const upload = await startUpload(tab, net);
   browser.take();
   await browser.advance(LATE_MS);
-  await answerProbes(THIRD);
+  await answerProbes(SECOND);
   await browser.take().answer({});
   await browser.advance(GRACE_MS);
-  assert.deepEqual([upload.address, net.hostInUse()], [`${THIRD}/file`, THIRD]);
+  assert.deepEqual([upload.address, net.hostInUse()], [`${SECOND}/file`, SECOND]);
 });
 
 test('a hidden tab checks no host', async () => {
@@ -383,9 +407,6 @@ test('the outbox sends its next post only after one of both attempts is acknowle
 
 /** The time from the end of `loseHost` until a call that began before it times out. */
 const REST_MS = 8_000 - 2_000 - GRACE_MS - PAUSE_MS;
-
-/** @param {{method: string, url: URL}[]} requests */
-const lines = requests => requests.map(({ method, url }) => `${method} ${url}`);
 
 for (const where of ['the same tab', 'another tab']) {
   test(`a like moves with the tab, and taking it back in ${where} waits for the timeout of the first copy`, async () => {

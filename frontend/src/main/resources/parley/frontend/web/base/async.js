@@ -1,7 +1,10 @@
 /** Waits, and orders asynchronous work. */
 
+/** @param {number} ms */
+export const sleep = ms => new Promise(resolve => setTimeout(resolve, ms));
+
 /** Resolves after half a second. People hardly notice such a wait. A page that moves later disturbs them more. */
-export const soon = () => new Promise(resolve => setTimeout(resolve, 500));
+export const soon = () => sleep(500);
 
 /** Resolves after the next frame. A hidden page has no frames, so the wait is bounded. */
 export const painted = () =>

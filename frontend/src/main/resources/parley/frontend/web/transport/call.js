@@ -8,6 +8,7 @@
  *
  * Requests keep the default `credentials`, although the API reads no cookie: "omit" would open a second connection.
  */
+import { sleep } from '../base/async.js';
 import { tell } from '../base/events.js';
 import { changed } from '../base/follow.js';
 import { explain } from '../i18n/errors.js';
@@ -245,7 +246,7 @@ async function send(method, address, options) {
   const { patience = 30_000, proving, key, subject, read, isWanted = () => true } = options;
   const waitMs = subject && holdMs(subject);
   if (waitMs) {
-    await new Promise(resolve => setTimeout(resolve, waitMs));
+    await sleep(waitMs);
   }
   const end = Date.now() + patience;
   let sent = 0;

@@ -2,6 +2,7 @@
  * Chooses the host that the page talks to. The page learns all hosts' addresses in good times, and stores them. So it
  * needs no help when its own host does not answer.
  */
+import { sleep } from '../base/async.js';
 import { onDocument } from '../base/events.js';
 import { changed } from '../base/follow.js';
 import { recall, remember } from '../base/storage.js';
@@ -119,6 +120,21 @@ async function probe(base, signal) {
 }
 
 /**
+ * Resolves with the first host that answers, or with nothing. The second is asked only if the first fails or is late:
+ * all tabs of a lost host check at once, and each probe costs a TLS handshake.
+ *
+ * @param {string[]} others
+ * @param {AbortSignal} signal
+ */
+function probeInTurn([first, second], signal) {
+  const answer = probe(first, signal);
+  const spare = Promise.race([answer, sleep(LATE_MS)])
+    .catch(() => undefined)
+    .then(host => host ?? (second ? probe(second, signal) : answer));
+  return Promise.any([answer, spare]).catch(() => undefined);
+}
+
+/**
  * Leaves a host that stays silent although another one has answered.
  *
  * @param {string} base
@@ -133,7 +149,7 @@ async function leaveIfSilent(base, answering) {
   }
   const graceMs = Math.max(LATE_MS, Date.now() - began); // a slow link delays all hosts
   const due = Date.now() + graceMs;
-  await new Promise(resolve => setTimeout(resolve, graceMs));
+  await sleep(graceMs);
   // The timers of a tab that was frozen can fire before it reads what has arrived meanwhile.
   const wasFrozen = Date.now() - due > LATE_MS / 2;
   if (!isAlive() && !wasFrozen) {
@@ -148,23 +164,23 @@ async function leaveIfSilent(base, answering) {
 
 /**
  * Finds out whether a late host is gone, or the link or the cluster is slow. Resolves with another host as soon as one
- * answers, or with nothing. Example (`net.test.js`):
+ * answers, or with nothing. Example (`late-host.test.js`):
  *
- * 1. Host 1 is late, so the tab requests `/livez` from hosts 1, 2 and 3. One address may lead to the same machine.
- * 2. Host 3 answers after 0.1 s. So the link works.
- * 3. After another second, nothing at all has arrived from host 1. The tab moves to host 3.
+ * 1. Host 1 is late, so the tab requests `/livez` from hosts 1 and 2.
+ * 2. Host 2 answers after 0.1 s, so the link works. Otherwise host 3 is asked: two addresses may lead to one machine.
+ * 3. After another second, nothing at all has arrived from host 1. The tab moves to host 2.
  *
  * @param {string} base
  * @returns {Promise<string | undefined>}
  */
 export async function checkHost(base) {
-  const others = bases.filter(other => other !== base).slice(0, 2);
+  const others = bases.filter(other => other !== base);
   if (others.length && !checks.has(base)) {
     const controller = new AbortController();
     const timer = setTimeout(() => controller.abort(), ANSWER_MS);
     // A failed probe is only a missing sign of life.
     probe(base, controller.signal).catch(() => {});
-    const answering = Promise.any(others.map(other => probe(other, controller.signal))).catch(() => undefined);
+    const answering = probeInTurn(others, controller.signal);
     checks.set(base, answering);
     answering.then(() => clearTimeout(timer));
     leaveIfSilent(base, answering).finally(() => {
