@@ -28,7 +28,7 @@ abstract class Connection extends SimpleChannelInboundHandler<Object> {
 
   final Channel channel;
   final ServerAddress host;
-  private final Listener listener;
+  private Listener listener;
   private boolean isClosed;
 
   Connection(Channel channel, ServerAddress host, Listener listener) {
@@ -51,6 +51,16 @@ abstract class Connection extends SimpleChannelInboundHandler<Object> {
             close("no connection");
           }
         });
+  }
+
+  final boolean isClosed() {
+    return isClosed;
+  }
+
+  /** Gives this idle connection to another listener, which may send its request at once. */
+  final void handOver(Listener next) {
+    listener = next;
+    tell(Listener::onConnected);
   }
 
   final void tell(Consumer<Listener> event) {

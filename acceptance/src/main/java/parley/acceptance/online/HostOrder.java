@@ -29,8 +29,9 @@ final class HostOrder {
     return hosts.get(0);
   }
 
-  synchronized int other(int host) {
-    return hosts.get(host == current() ? 1 : 0);
+  /** Returns the hosts besides this one, in the order in which the tab would try them. */
+  synchronized List<Integer> others(int host) {
+    return hosts.stream().filter(other -> other != host).toList();
   }
 
   /** Switches to the next host, unless another call has done so already. */

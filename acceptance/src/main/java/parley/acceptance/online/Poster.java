@@ -76,7 +76,7 @@ public final class Poster {
         attempts.take().get();
       } else {
         THREADS.execute(() -> leaveIfSilent(host));
-        var unusedHedge = attempts.submit(() -> send(order.other(host), key, text));
+        var unusedHedge = attempts.submit(() -> send(order.others(host).getFirst(), key, text));
         try {
           attempts.take().get();
         } catch (ExecutionException oneHasFailed) {

@@ -2,6 +2,7 @@ package parley.acceptance.online;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import parley.acceptance.cluster.LocalCluster;
@@ -40,6 +41,10 @@ abstract class StreamClient implements Connection.Listener {
 
   private final Totals totals;
   private final HostOrder order;
+
+  /** The connection for the next attempt; null if that needs a new one. */
+  private Connection idle;
+
   private int host;
   private int attempt;
   private int originAttempts;
@@ -82,14 +87,28 @@ abstract class StreamClient implements Connection.Listener {
     isWanted = false;
     if (connection != null) {
       connection.close("stopped");
+    } else if (idle != null) {
+      idle.close("stopped");
     }
+  }
+
+  /** Makes the next attempt share the connection of a probe, as it does in a browser. */
+  final void resumeAt(HostCheck.Answer answer) {
+    order.prefer(answer.host());
+    idle = answer.connection();
   }
 
   private void connect() {
     if (isWanted && connection == null) {
       host = dialer.frontends().reach(order.current());
       onAttempt();
-      connection = dialer.connect(number, host, this);
+      if (idle == null || idle.isClosed()) {
+        connection = dialer.connect(number, host, this);
+      } else {
+        connection = idle;
+        connection.handOver(this);
+      }
+      idle = null;
     }
   }
 
@@ -129,6 +148,10 @@ abstract class StreamClient implements Connection.Listener {
 
   final int host() {
     return host;
+  }
+
+  final List<Integer> otherHosts() {
+    return order.others(host);
   }
 
   final boolean isOpenAt(int wanted) {

@@ -102,14 +102,17 @@ final class Tab extends StreamClient {
         && (check == null || isAnswered && check.isDone())
         && !dialer.frontends().shareAddress()) {
       silentSinceNanos = nowNanos;
-      check = new HostCheck(dialer, number, host(), this::onGone);
+      check = new HostCheck(dialer, number, host(), otherHosts(), this::onGone);
     }
   }
 
-  private void onGone() {
-    if (connection != null) {
+  private void onGone(HostCheck.Answer answer) {
+    if (connection == null) {
+      answer.connection().close("checked");
+    } else {
       retryMs = 0;
       onTimeout();
+      resumeAt(answer);
     }
   }
 
