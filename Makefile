@@ -105,7 +105,7 @@ system: build ## Run the tests with real sockets, processes and time: each featu
 	@scripts/install_tools.sh system
 	$(call suite,$(TAGGED))
 
-operations: build target/keycloak ## Test the procedures of design/operators/README.md on real hosts, the side paths of features, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
+operations: build target/keycloak target/openapi-generator-cli.jar ## Test the procedures of design/operators/README.md on real hosts, the side paths of features, packages, third-party apps, Firefox, WebKitGTK, sign-on providers, fresh seeds and the laboratory itself
 	@scripts/install_tools.sh operations
 	$(call suite,$(TAGGED))
 
@@ -115,6 +115,12 @@ target/keycloak:
 	$(MVN) -q -N dependency:unpack -Dartifact=org.keycloak:keycloak-quarkus-dist:$(KEYCLOAK):tar.gz \
 	  -DoutputDirectory=target -Dmdep.overWriteReleases
 	mv target/keycloak-$(KEYCLOAK) $@
+
+OPENAPI_GENERATOR := 7.27.0
+target/openapi-generator-cli.jar:
+	@scripts/install_tools.sh
+	$(MVN) -q -N dependency:copy -Dartifact=org.openapitools:openapi-generator-cli:$(OPENAPI_GENERATOR) \
+	  -DoutputDirectory=target -Dmdep.stripVersion
 
 EVALUATION_VARIABLES := EXPERIMENTS SECONDS POSTS PEOPLE BASELINE COMMUNITIES CELLS REPETITIONS RATE COLD
 # Expands to NAME='value' for each of the named variables that is set.

@@ -47,6 +47,7 @@ for target in operations system; do
 done
 scripts/install_tools.sh "${tools:-build}"
 [[ $unit_tests != *KeycloakTest* ]] || make --no-print-directory target/keycloak
+[[ $unit_tests != *GeneratedClientTest* ]] || make --no-print-directory target/openapi-generator-cli.jar
 
 # An empty selection would run all tests. The caller fails if none has run.
 options=(-pl "${modules#,}" -am -Dtest="none$unit_tests" -Dit.test="none$cluster_tests"

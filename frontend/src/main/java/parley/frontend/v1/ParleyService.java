@@ -1,5 +1,23 @@
 package parley.frontend.v1;
 
+import static parley.frontend.v1.Topic.CLUSTER;
+import static parley.frontend.v1.Topic.COMMUNITY;
+import static parley.frontend.v1.Topic.EMAIL;
+import static parley.frontend.v1.Topic.GROUPS;
+import static parley.frontend.v1.Topic.INVITATIONS;
+import static parley.frontend.v1.Topic.MEDIA;
+import static parley.frontend.v1.Topic.MESSAGES;
+import static parley.frontend.v1.Topic.MODERATION;
+import static parley.frontend.v1.Topic.NOTIFICATIONS;
+import static parley.frontend.v1.Topic.POLLS;
+import static parley.frontend.v1.Topic.POSTS;
+import static parley.frontend.v1.Topic.PREFERENCES;
+import static parley.frontend.v1.Topic.RELATIONSHIPS;
+import static parley.frontend.v1.Topic.SECOND_FACTORS;
+import static parley.frontend.v1.Topic.SIGN_IN;
+import static parley.frontend.v1.Topic.TIMELINES;
+import static parley.frontend.v1.Topic.USERS;
+
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import java.util.List;
@@ -108,60 +126,75 @@ import parley.proto.v1.User;
 public final class ParleyService implements AutoCloseable {
   private static final List<Feature<?>> FEATURES =
       List.of(
-          new Feature<>(SignUpMethod.CALLS, s -> new SignUpMethod(s.services, s.passwords)),
-          new Feature<>(UserMethods.CALLS, s -> new UserMethods(s.pages)),
-          new Feature<>(SignInMethods.CALLS, s -> new SignInMethods(s.passwords)),
-          new Feature<>(ScriptTokenMethod.CALLS, s -> new ScriptTokenMethod()),
-          new Feature<>(CodeMethods.CALLS, s -> new CodeMethods()),
-          new Feature<>(PasskeyMethods.CALLS, s -> new PasskeyMethods(s.passwords)),
+          new Feature<>(USERS, SignUpMethod.CALLS, s -> new SignUpMethod(s.services, s.passwords)),
+          new Feature<>(USERS, UserMethods.CALLS, s -> new UserMethods(s.pages)),
+          new Feature<>(SIGN_IN, SignInMethods.CALLS, s -> new SignInMethods(s.passwords)),
+          new Feature<>(SIGN_IN, ScriptTokenMethod.CALLS, s -> new ScriptTokenMethod()),
+          new Feature<>(SECOND_FACTORS, CodeMethods.CALLS, s -> new CodeMethods()),
+          new Feature<>(SECOND_FACTORS, PasskeyMethods.CALLS, s -> new PasskeyMethods(s.passwords)),
           new Feature<>(
+              EMAIL,
               EmailMethods.CALLS,
               s ->
                   new EmailMethods(
                       s.passwords, new HostSteps(s.loop, s.services), s.mail.addresses())),
-          new Feature<>(FollowMethods.CALLS, s -> new FollowMethods(s.pages)),
-          new Feature<>(MuteMethods.CALLS, s -> new MuteMethods(s.pages)),
-          new Feature<>(FilterMethods.CALLS, s -> new FilterMethods(s.loop.random())),
-          new Feature<>(PreferenceMethods.CALLS, s -> new PreferenceMethods(s.personal)),
-          new Feature<>(RelationshipMethods.CALLS, s -> new RelationshipMethods()),
-          new Feature<>(ThreadMuteMethods.CALLS, s -> new ThreadMuteMethods(s.talks)),
-          new Feature<>(BlockMethods.CALLS, s -> new BlockMethods(s.pages)),
-          new Feature<>(LockMethods.CALLS, s -> new LockMethods(s.pages)),
+          new Feature<>(RELATIONSHIPS, FollowMethods.CALLS, s -> new FollowMethods(s.pages)),
+          new Feature<>(RELATIONSHIPS, MuteMethods.CALLS, s -> new MuteMethods(s.pages)),
+          new Feature<>(PREFERENCES, FilterMethods.CALLS, s -> new FilterMethods(s.loop.random())),
           new Feature<>(
+              PREFERENCES, PreferenceMethods.CALLS, s -> new PreferenceMethods(s.personal)),
+          new Feature<>(RELATIONSHIPS, RelationshipMethods.CALLS, s -> new RelationshipMethods()),
+          new Feature<>(
+              NOTIFICATIONS, ThreadMuteMethods.CALLS, s -> new ThreadMuteMethods(s.talks)),
+          new Feature<>(RELATIONSHIPS, BlockMethods.CALLS, s -> new BlockMethods(s.pages)),
+          new Feature<>(RELATIONSHIPS, LockMethods.CALLS, s -> new LockMethods(s.pages)),
+          new Feature<>(
+              POSTS,
               PostMethods.CALLS,
               s -> new PostMethods(new PostPipeline(s.services, s.personal, s.handlers))),
           new Feature<>(
-              PostStream.CALLS, s -> call -> new PostStream(s.personal, s.userNames, s.loop, call)),
-          new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages)),
-          new Feature<>(PollMethods.CALLS, s -> new PollMethods(s.pollWatches)),
-          new Feature<>(SheetMethods.CALLS, s -> new SheetMethods(s.loop.random())),
-          new Feature<>(SeasonMethods.CALLS, s -> new SeasonMethods(s.loop.random())),
-          new Feature<>(SeriesMethods.CALLS, s -> new SeriesMethods(s.personal)),
-          new Feature<>(UpcomingMethod.CALLS, s -> new UpcomingMethod()),
-          new Feature<>(ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal)),
-          new Feature<>(ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),
-          new Feature<>(QuoteMethods.CALLS, s -> new QuoteMethods(s.pages)),
-          new Feature<>(PolicyMethods.CALLS, s -> new PolicyMethods(s.pages)),
-          new Feature<>(PinMethods.CALLS, s -> new PinMethods(s.pages, s.personal)),
-          new Feature<>(ReactionMethods.CALLS, s -> new ReactionMethods(s.pages)),
-          new Feature<>(PictureUploads.CALLS, s -> call -> s.uploads.open(s.userNames, call)),
+              POSTS,
+              PostStream.CALLS,
+              s -> call -> new PostStream(s.personal, s.userNames, s.loop, call)),
+          new Feature<>(POSTS, EditMethod.CALLS, s -> new EditMethod(s.pages)),
+          new Feature<>(POLLS, PollMethods.CALLS, s -> new PollMethods(s.pollWatches)),
+          new Feature<>(POLLS, SheetMethods.CALLS, s -> new SheetMethods(s.loop.random())),
+          new Feature<>(POLLS, SeasonMethods.CALLS, s -> new SeasonMethods(s.loop.random())),
+          new Feature<>(POLLS, SeriesMethods.CALLS, s -> new SeriesMethods(s.personal)),
+          new Feature<>(POLLS, UpcomingMethod.CALLS, s -> new UpcomingMethod()),
+          new Feature<>(POSTS, ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal)),
+          new Feature<>(POSTS, ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),
+          new Feature<>(POSTS, QuoteMethods.CALLS, s -> new QuoteMethods(s.pages)),
+          new Feature<>(POSTS, PolicyMethods.CALLS, s -> new PolicyMethods(s.pages)),
+          new Feature<>(POSTS, PinMethods.CALLS, s -> new PinMethods(s.pages, s.personal)),
+          new Feature<>(POSTS, ReactionMethods.CALLS, s -> new ReactionMethods(s.pages)),
           new Feature<>(
+              MEDIA, PictureUploads.CALLS, s -> call -> s.uploads.open(s.userNames, call)),
+          new Feature<>(
+              MEDIA,
               PictureUploads.DOCUMENT_CALLS,
               s -> call -> s.uploads.openDocument(s.userNames, call)),
           new Feature<>(
+              MEDIA,
               DocumentDownload.CALLS,
               s ->
                   call ->
                       new DocumentDownload(
                           s.loop, s.userNames, s.files, TalkReader.withOwnMessages(call), call)),
           new Feature<>(
-              PictureMethods.CALLS, s -> new PictureMethods(s.talks::readIfProven, s.conversions)),
+              MEDIA,
+              PictureMethods.CALLS,
+              s -> new PictureMethods(s.talks::readIfProven, s.conversions)),
           new Feature<>(
+              MEDIA,
               PictureUploads.CLIP_CALLS,
               s -> call -> s.uploads.openClip(s.userNames, s.conversions.queue(), call)),
           new Feature<>(
-              TimelineMethods.CALLS, s -> new TimelineMethods(s.services, s.pages, s.talks)),
+              TIMELINES,
+              TimelineMethods.CALLS,
+              s -> new TimelineMethods(s.services, s.pages, s.talks)),
           new Feature<>(
+              TIMELINES,
               HomeTimelineWatch.CALLS,
               s ->
                   call ->
@@ -175,40 +208,52 @@ public final class ParleyService implements AutoCloseable {
                           s.talks,
                           s.editedPosts,
                           call)),
-          new Feature<>(UserListMethods.CALLS, s -> new UserListMethods()),
-          new Feature<>(TagHistoryMethod.CALLS, s -> new TagHistoryMethod()),
-          new Feature<>(TagMethods.CALLS, s -> new TagMethods()),
-          new Feature<>(SearchMethods.CALLS, s -> new SearchMethods(s.services, s.pages)),
-          new Feature<>(NotificationMethods.CALLS, s -> s.notifications),
-          new Feature<>(AnnouncementsMethod.CALLS, s -> new AnnouncementsMethod(s.pages)),
-          new Feature<>(ReadReceiptsMethod.CALLS, s -> new ReadReceiptsMethod(s.pages)),
-          new Feature<>(PushMethods.CALLS, s -> new PushMethods(s.pushKeys, s.pushSettings)),
-          new Feature<>(SendMessageMethod.CALLS, s -> new SendMessageMethod(s.talks)),
-          new Feature<>(DeleteMessageMethod.CALLS, s -> new DeleteMessageMethod(s.talks)),
-          new Feature<>(TalkMethods.CALLS, s -> new TalkMethods(s.talks, s.pages)),
-          new Feature<>(GroupMethods.CALLS, s -> new GroupMethods(s.pages)),
-          new Feature<>(GroupDeletion.CALLS, s -> new GroupDeletion()),
-          new Feature<>(MemberMethods.CALLS, s -> new MemberMethods(s.pages)),
-          new Feature<>(ChoicesMethod.CALLS, s -> new ChoicesMethod()),
+          new Feature<>(TIMELINES, UserListMethods.CALLS, s -> new UserListMethods()),
+          new Feature<>(TIMELINES, TagHistoryMethod.CALLS, s -> new TagHistoryMethod()),
+          new Feature<>(TIMELINES, TagMethods.CALLS, s -> new TagMethods()),
           new Feature<>(
+              TIMELINES, SearchMethods.CALLS, s -> new SearchMethods(s.services, s.pages)),
+          new Feature<>(NOTIFICATIONS, NotificationMethods.CALLS, s -> s.notifications),
+          new Feature<>(
+              NOTIFICATIONS, AnnouncementsMethod.CALLS, s -> new AnnouncementsMethod(s.pages)),
+          new Feature<>(
+              NOTIFICATIONS, ReadReceiptsMethod.CALLS, s -> new ReadReceiptsMethod(s.pages)),
+          new Feature<>(
+              NOTIFICATIONS, PushMethods.CALLS, s -> new PushMethods(s.pushKeys, s.pushSettings)),
+          new Feature<>(MESSAGES, SendMessageMethod.CALLS, s -> new SendMessageMethod(s.talks)),
+          new Feature<>(MESSAGES, DeleteMessageMethod.CALLS, s -> new DeleteMessageMethod(s.talks)),
+          new Feature<>(MESSAGES, TalkMethods.CALLS, s -> new TalkMethods(s.talks, s.pages)),
+          new Feature<>(GROUPS, GroupMethods.CALLS, s -> new GroupMethods(s.pages)),
+          new Feature<>(GROUPS, GroupDeletion.CALLS, s -> new GroupDeletion()),
+          new Feature<>(GROUPS, MemberMethods.CALLS, s -> new MemberMethods(s.pages)),
+          new Feature<>(GROUPS, ChoicesMethod.CALLS, s -> new ChoicesMethod()),
+          new Feature<>(
+              COMMUNITY,
               CommunityMethods.CALLS,
               s -> new CommunityMethods(s.services, s.pushKeys, s.personal, s.conversions.queue())),
-          new Feature<>(ResetSecondFactorsMethod.CALLS, s -> new ResetSecondFactorsMethod()),
-          new Feature<>(SignOutEverybodyMethod.CALLS, s -> new SignOutEverybodyMethod()),
-          new Feature<>(InvitationMethods.CALLS, s -> new InvitationMethods(s.services, s.pages)),
           new Feature<>(
+              SECOND_FACTORS, ResetSecondFactorsMethod.CALLS, s -> new ResetSecondFactorsMethod()),
+          new Feature<>(SIGN_IN, SignOutEverybodyMethod.CALLS, s -> new SignOutEverybodyMethod()),
+          new Feature<>(
+              INVITATIONS,
+              InvitationMethods.CALLS,
+              s -> new InvitationMethods(s.services, s.pages)),
+          new Feature<>(
+              INVITATIONS,
               MailInvitationsMethod.CALLS,
               s ->
                   new MailInvitationsMethod(
                       new InvitationMethods(s.services, s.pages), s.mail.addresses())),
           new Feature<>(
-              AssetMethods.CALLS, s -> new AssetMethods(s.loop, s.files, s.uploads.transcoder())),
-          new Feature<>(QrCodeMethod.CALLS, s -> new QrCodeMethod()),
-          new Feature<>(ReportMethods.CALLS, s -> new ReportMethods(s.pages, s.talks)),
-          new Feature<>(DeletionMethods.CALLS, s -> new DeletionMethods(s.pages)),
-          new Feature<>(RetentionMethods.CALLS, s -> new RetentionMethods()),
-          new Feature<>(DeedsMethod.CALLS, s -> new DeedsMethod(s.pages)),
-          new Feature<>(ClusterMethods.CALLS, s -> s.cluster));
+              COMMUNITY,
+              AssetMethods.CALLS,
+              s -> new AssetMethods(s.loop, s.files, s.uploads.transcoder())),
+          new Feature<>(INVITATIONS, QrCodeMethod.CALLS, s -> new QrCodeMethod()),
+          new Feature<>(MODERATION, ReportMethods.CALLS, s -> new ReportMethods(s.pages, s.talks)),
+          new Feature<>(MODERATION, DeletionMethods.CALLS, s -> new DeletionMethods(s.pages)),
+          new Feature<>(COMMUNITY, RetentionMethods.CALLS, s -> new RetentionMethods()),
+          new Feature<>(MODERATION, DeedsMethod.CALLS, s -> new DeedsMethod(s.pages)),
+          new Feature<>(CLUSTER, ClusterMethods.CALLS, s -> s.cluster));
 
   private final FrontendLoop loop;
   private final FrontendServices services;
@@ -324,8 +369,9 @@ public final class ParleyService implements AutoCloseable {
     return define(
         LinkedAccountsGrpc.getServiceDescriptor(),
         List.of(
-            new Feature<>(LinkedAccountMethods.CALLS, s -> new LinkedAccountMethods(s.passwords)),
-            new Feature<>(ProviderAddressMethod.CALLS, s -> new ProviderAddressMethod())));
+            new Feature<>(
+                SIGN_IN, LinkedAccountMethods.CALLS, s -> new LinkedAccountMethods(s.passwords)),
+            new Feature<>(EMAIL, ProviderAddressMethod.CALLS, s -> new ProviderAddressMethod())));
   }
 
   /** Returns the service behind the archives of former members. No port may serve it either. */
@@ -334,7 +380,9 @@ public final class ParleyService implements AutoCloseable {
         FormerMembersGrpc.getServiceDescriptor(),
         List.of(
             new Feature<>(
-                FormerMemberMethods.CALLS, s -> new FormerMemberMethods(s.passwords, s.pages))));
+                USERS,
+                FormerMemberMethods.CALLS,
+                s -> new FormerMemberMethods(s.passwords, s.pages))));
   }
 
   private ServerServiceDefinition define(ServiceDescriptor service, List<Feature<?>> features) {
@@ -349,6 +397,15 @@ public final class ParleyService implements AutoCloseable {
     return FEATURES.stream().flatMap(feature -> feature.calls.stream());
   }
 
+  /** Returns the topic of one of the {@link #calls}. */
+  public static Topic topicOf(Rpc<?> call) {
+    return FEATURES.stream()
+        .filter(feature -> feature.calls.stream().anyMatch(call::equals))
+        .findFirst()
+        .orElseThrow()
+        .topic();
+  }
+
   /** Frees the threads of waiting handlers. Call it after the loop has ended. */
   @Override
   public void close() {
@@ -356,7 +413,7 @@ public final class ParleyService implements AutoCloseable {
     conversions.queue().close();
   }
 
-  private record Feature<F>(List<Rpc<F>> calls, Function<ParleyService, F> factory) {
+  private record Feature<F>(Topic topic, List<Rpc<F>> calls, Function<ParleyService, F> factory) {
     void bind(Rpc.Server server, ParleyService service) {
       F feature = factory.apply(service);
       calls.forEach(call -> call.bind(server, feature));

@@ -2,6 +2,7 @@ package parley.frontend.web;
 
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -18,6 +19,7 @@ import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.SendMessageRequest;
 
 /**
  * Maps {@code parley.v1} to HTTP: a path for each call. The request's fields come from the path,
@@ -27,7 +29,14 @@ final class ParleyRoutes {
   /**
    * The header that names a post or a message for all attempts to send it, like {@code request_id}.
    */
-  private static final String POST_KEY = "idempotency-key";
+  static final String POST_KEY = "idempotency-key";
+
+  /** The field that {@link #POST_KEY} sets, by the type of the request. */
+  static final Map<Descriptor, String> KEY_FIELDS =
+      Map.of(
+          CreatePostRequest.getDescriptor(), "requestId",
+          CreateGroupPostRequest.getDescriptor(), "post.requestId",
+          SendMessageRequest.getDescriptor(), "requestId");
 
   /**
    * @param path the method and the path: see {@link Router}
@@ -141,14 +150,9 @@ final class ParleyRoutes {
       JsonMessages.read(body, question);
     }
     setFields(question, request);
-    if (question instanceof CreatePostRequest.Builder
-        || call == ParleyGrpc.getSendMessageMethod()) {
-      request
-          .header(POST_KEY)
-          .ifPresent(key -> JsonMessages.set(question, "requestId", List.of(key)));
-    }
-    if (question instanceof CreateGroupPostRequest.Builder inGroup) {
-      request.header(POST_KEY).ifPresent(inGroup.getPostBuilder()::setRequestId);
+    String keyField = KEY_FIELDS.get(question.getDescriptorForType());
+    if (keyField != null) {
+      request.header(POST_KEY).ifPresent(key -> JsonMessages.set(question, keyField, List.of(key)));
     }
     return (Q) question.build();
   }

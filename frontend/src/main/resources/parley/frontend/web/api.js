@@ -48,9 +48,16 @@ function example(schema) {
   return format === 'date-time' ? '2026-01-31T12:00:00Z' : format ? '1' : 'text';
 }
 
-function input({ name, schema, required, description }) {
-  const { type, format } = schema;
-  const kind = type === 'array' ? 'one or more, comma-separated' : type === 'boolean' ? 'true or false' : format;
+/** Returns whether people enter such a field of a body as JSON. */
+const takesJson = schema => ['object', 'array'].includes(resolve(schema).type);
+
+/** Returns the schema of a JSON body, if the operation has one. */
+const bodyOf = operation => resolve(operation.requestBody?.content['application/json']?.schema);
+
+function input({ name, in: place, schema, required, description }) {
+  const { type, format, enum: names } = resolve(schema);
+  const kinds = { array: 'one or more, comma-separated', boolean: 'true or false' };
+  const kind = !place && takesJson(schema) ? 'JSON' : (kinds[type] ?? names?.join(', ') ?? format);
   const secret = /password/i.test(name) && 'password';
   return field(
     [h('bdi', {}, name), required && ' (required)'].filter(Boolean),
@@ -74,15 +81,18 @@ function request(operation, path, values) {
       all.forEach(value => query.append(name, value.trim()));
     }
   }
-  const [type, { schema } = {}] = Object.entries(operation.requestBody?.content ?? {})[0] ?? [];
-  const given = schema?.properties && Object.keys(schema.properties).filter(name => values[name]);
+  const [type] = Object.keys(operation.requestBody?.content ?? {});
+  const body = bodyOf(operation);
+  const given = Object.entries(body?.properties ?? {})
+    .filter(([name]) => values[name])
+    .map(([name, schema]) => `"${name}":${takesJson(schema) ? values[name] : JSON.stringify(values[name])}`);
   return {
     address: String(query) ? `${path}?${query}` : path,
     headers,
     type: values.file ? values.file.type : type,
     body:
       values.file ??
-      (given ? JSON.stringify(Object.fromEntries(given.map(name => [name, values[name]]))) : values.lines),
+      (body ? `{${given.join(',')}}` : values.lines),
   };
 }
 
@@ -101,20 +111,21 @@ async function show(response, shown) {
 
 function trial(operation, method, path, credentials) {
   const shown = h('pre', { hidden: true, tabindex: '0', 'aria-live': 'polite' });
-  const body = Object.values(operation.requestBody?.content ?? {})[0]?.schema;
+  const body = bodyOf(operation);
+  const content = operation.requestBody?.content ?? {};
   const fields = [
     ...(operation.parameters ?? []).map(input),
     ...Object.entries(body?.properties ?? {}).map(([name, schema]) =>
-      input({ name, schema, description: schema.description }),
+      input({ name, schema, required: body.required?.includes(name), description: schema.description }),
     ),
   ];
-  if (body?.$ref) {
-    const lines = Object.entries(example(body)).map(([name, value]) => JSON.stringify({ [name]: value }));
+  if (content['application/jsonl']) {
+    const lines = Object.entries(example(content['application/jsonl'].schema)).map(([name, value]) => JSON.stringify({ [name]: value }));
     const area = h('textarea', { name: 'lines' });
     area.value = lines.join('\n');
     fields.push(field('Request body (one JSON object per line)', area));
   }
-  if (operation.requestBody?.content['*/*']) {
+  if (content['application/octet-stream']) {
     fields.push(field('File', h('input', { name: 'file', type: 'file' })));
   }
   let running;
@@ -169,6 +180,16 @@ function route(path, method, operation, credentials) {
   return details;
 }
 
+/** Lists the calls that have a tag. */
+function section(tag, credentials) {
+  const routes = Object.entries(description.paths).flatMap(([path, operations]) =>
+    Object.entries(operations)
+      .filter(([, operation]) => operation.tags.includes(tag.name))
+      .map(([method, operation]) => route(path, method.toUpperCase(), operation, credentials)),
+  );
+  return h('section', {}, h('h2', {}, tag.name), h('p', {}, tag.description), ...routes);
+}
+
 async function start() {
   const response = await fetch('/openapi.json');
   description = await response.json();
@@ -183,11 +204,7 @@ async function start() {
         credentials,
         'Sent with every request. Yours is filled in if you’re signed in; otherwise, get one with SignIn.',
       ),
-      ...Object.entries(description.paths).flatMap(([path, operations]) =>
-        Object.entries(operations).map(([method, operation]) =>
-          route(path, method.toUpperCase(), operation, credentials),
-        ),
-      ),
+      ...description.tags.map(tag => section(tag, credentials)),
     );
 }
 

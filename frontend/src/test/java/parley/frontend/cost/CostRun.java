@@ -2,7 +2,6 @@ package parley.frontend.cost;
 
 import com.google.common.base.Ascii;
 import com.google.protobuf.TextFormat;
-import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.time.Duration;
@@ -35,7 +34,7 @@ import parley.proto.v1.ParleyGrpc;
 /** Sends rows to one community, and checks their responses. */
 final class CostRun implements AutoCloseable {
   /** Not the primary's host, whose background work belongs to no request. */
-  private static final int HOST = 2;
+  static final int HOST = 2;
 
   private static final Instant NOW = Instant.parse("2030-01-01T12:00:00Z");
   private static final Pattern VARIABLE = Pattern.compile("\\$(\\w+)");
@@ -158,16 +157,11 @@ final class CostRun implements AutoCloseable {
   }
 
   private Exchange call(Row row) {
-    MethodDescriptor<?, ?> method =
-        ParleyGrpc.getServiceDescriptor().getMethods().stream()
-            .filter(each -> row.reaches(each.getBareMethodName()))
-            .findFirst()
-            .orElseThrow(() -> new AssertionError(row + ": parley.v1 has no such call"));
     ParleyClient client =
         row.caller().equals("-")
             ? cluster.parleyClient(HOST)
             : cluster.groupClient(HOST, authorization(row));
-    return Exchange.call(client, method, expand(row, row.request()).split(" ; "));
+    return Exchange.call(client, row.call(), expand(row, row.request()).split(" ; "));
   }
 
   private Exchange sendHttp(Row row) {
@@ -182,13 +176,13 @@ final class CostRun implements AutoCloseable {
         : Exchange.form(browser, request, row.method(), words[1].strip());
   }
 
-  private String authorization(Row row) {
+  String authorization(Row row) {
     return row.caller().equals("operator")
         ? FakeCluster.OPERATOR
         : expand(row, "Bearer $" + row.caller() + "Token");
   }
 
-  private String expand(Row row, String text) {
+  String expand(Row row, String text) {
     return VARIABLE
         .matcher(text)
         .replaceAll(name ->

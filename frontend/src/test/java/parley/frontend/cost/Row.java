@@ -3,6 +3,7 @@ package parley.frontend.cost;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.Resources;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import parley.proto.v1.ParleyGrpc;
 
 /**
  * A line of {@code requests.txt} or {@code prices.txt}, whose headers explain the format.
@@ -83,6 +85,14 @@ record Row(
         ? (method + " " + request.split("[? ]")[0])
             .matches(endpoint.replaceAll("\\{\\w+}", "[^/]+"))
         : method.equals(endpoint);
+  }
+
+  /** Returns the method of {@code parley.v1} that the row calls. */
+  MethodDescriptor<?, ?> call() {
+    return ParleyGrpc.getServiceDescriptor().getMethods().stream()
+        .filter(each -> reaches(each.getBareMethodName()))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(this + ": parley.v1 has no such call"));
   }
 
   @Override

@@ -9,18 +9,21 @@ import com.google.gson.JsonParser;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import parley.frontend.fake.ApiDocument;
+import parley.frontend.fake.ApiDocument.Operation;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
+import parley.proto.v1.ErrorReason;
 
 /** The HTTP interface works as its own description says. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -29,77 +32,90 @@ class OpenApiTest {
 
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final Browser browser = cluster.browser(1);
+  private ApiDocument api;
   private JsonObject document;
-  private final List<Operation> operations = new ArrayList<>();
-
-  private record Operation(String method, String path, JsonObject text) {
-    String id() {
-      return text.get("operationId").getAsString();
-    }
-
-    List<JsonObject> parameters(String place) {
-      List<JsonObject> found = new ArrayList<>();
-      if (text.has("parameters")) {
-        for (JsonElement each : text.getAsJsonArray("parameters")) {
-          if (each.getAsJsonObject().get("in").getAsString().equals(place)) {
-            found.add(each.getAsJsonObject());
-          }
-        }
-      }
-      return found;
-    }
-  }
+  private List<Operation> operations;
 
   @BeforeAll
   void start() throws Exception {
-    document = browser.json("GET /openapi.json", "");
-    document
-        .getAsJsonObject("paths")
-        .asMap()
-        .forEach((path, methods) ->
-            methods
-                .getAsJsonObject()
-                .asMap()
-                .forEach((method, text) ->
-                    operations.add(
-                        new Operation(
-                            method.toUpperCase(Locale.ROOT), path, text.getAsJsonObject()))));
+    api = new ApiDocument(browser.json("GET /openapi.json", ""));
+    document = api.text();
+    operations = api.operations();
   }
 
   private static String name(JsonObject parameter) {
     return parameter.get("name").getAsString();
   }
 
-  /** Returns the part to which a reference points, and any other part itself. */
-  private JsonObject resolve(JsonObject part) {
-    if (!part.has("$ref")) {
-      return part;
-    }
-    JsonObject found = document;
-    for (String name : part.get("$ref").getAsString().substring(2).split("/")) {
-      found = found.getAsJsonObject(name);
-      assertThat(found).as(part.toString()).isNotNull();
-    }
-    return found;
-  }
-
   private void resolveAll(JsonElement part) {
     if (part instanceof JsonArray array) {
       array.forEach(this::resolveAll);
     } else if (part instanceof JsonObject object) {
-      resolve(object);
+      api.resolve(object);
       object.asMap().values().forEach(this::resolveAll);
     }
   }
 
+  private Stream<String> taking(String header) {
+    return operations.stream().filter(each -> each.takes(header)).map(Operation::id);
+  }
+
+  @Test
+  void declaresTheHeadersForRetriesAndStreams() {
+    assertThat(taking("idempotency-key"))
+        .containsExactlyInAnyOrder(
+            "CreatePost", "CreateGroupPost", "CreateFollowersPost", "SendMessage");
+    assertThat(taking("last-event-id")).containsExactly("WatchHomeTimeline");
+    assertThat(taking("parley-heartbeat")).containsExactly("WatchHomeTimeline");
+  }
+
+  @Test
+  void describesErrorsWithTheirHeaders() {
+    JsonObject described =
+        document
+            .getAsJsonObject("components")
+            .getAsJsonObject("responses")
+            .getAsJsonObject("Error");
+    Set<String> headers = new TreeSet<>();
+    for (ErrorReason reason : List.of(ErrorReason.SIGN_IN_REQUIRED, ErrorReason.HOST_BUSY)) {
+      Response error = Errors.answer(reason, "no");
+      String body = new String(error.body(), StandardCharsets.UTF_8);
+      api.check(reason.name(), JsonParser.parseString(body), json(described));
+      headers.addAll(error.headers().keySet());
+    }
+    assertThat(headers).containsAll(described.getAsJsonObject("headers").keySet());
+  }
+
+  @Test
+  void eachOperationHasOneDescribedTag() {
+    List<JsonObject> tags = ApiDocument.objects(document, "tags");
+    assertThat(tags).allMatch(tag -> !tag.get("description").getAsString().isBlank());
+    assertThat(operations).allMatch(each -> each.text().getAsJsonArray("tags").size() == 1);
+    assertThat(operations.stream().map(each -> each.text().get("tags").getAsString()).distinct())
+        .containsExactlyInAnyOrderElementsOf(tags.stream().map(OpenApiTest::name).toList());
+  }
+
+  /** Generators drop the dots from the names of their classes. */
+  @Test
+  void schemasDifferByMoreThanDots() {
+    assertThat(api.schemas().keySet().stream().map(name -> name.replace(".", "")))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void marksWhatRequestsNeedAndResponsesAlwaysHave() {
+    assertThat(ApiDocument.required(api.schemas().getAsJsonObject("CreateGroupPostBody")))
+        .containsExactly("post");
+    assertThat(ApiDocument.required(api.schemas().getAsJsonObject("CreatePostRequest")))
+        .containsExactly("author");
+    assertThat(ApiDocument.required(api.schemas().getAsJsonObject("Post")))
+        .contains("index", "text", "pictures")
+        .doesNotContain("poll", "editTime");
+  }
+
   @Test
   void declaresTheHeaderForGroupsWhereItMatters() {
-    assertThat(operations)
-        .filteredOn(it ->
-            it.parameters("header").stream()
-                .map(OpenApiTest::name)
-                .anyMatch("parley-features"::equals))
-        .map(Operation::id)
+    assertThat(taking("parley-features"))
         .contains(
             "ListHomeTimeline",
             "WatchHomeTimeline",
@@ -186,7 +202,7 @@ class OpenApiTest {
             operation.method() + " " + path + query, body.isEmpty() ? "" : body.toString());
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     JsonElement told = JsonParser.parseString(answer.body());
-    check(told, json(operation.text().getAsJsonObject("responses").getAsJsonObject("200")));
+    api.check(id, told, json(operation.success()));
     return told.getAsJsonObject();
   }
 
@@ -196,27 +212,7 @@ class OpenApiTest {
 
   private JsonObject json(JsonObject message) {
     JsonObject content = message.getAsJsonObject("content").getAsJsonObject("application/json");
-    return resolve(content.getAsJsonObject("schema"));
-  }
-
-  /** Whether this is as described. */
-  private void check(JsonElement value, JsonObject described) {
-    JsonObject schema = resolve(described);
-    switch (schema.get("type").getAsString()) {
-      case "object" -> {
-        JsonObject properties = schema.getAsJsonObject("properties");
-        assertThat(properties.keySet()).containsAll(value.getAsJsonObject().keySet());
-        value
-            .getAsJsonObject()
-            .asMap()
-            .forEach((name, each) -> check(each, properties.getAsJsonObject(name)));
-      }
-      case "array" ->
-          value.getAsJsonArray().forEach(each -> check(each, schema.getAsJsonObject("items")));
-      case "string" -> assertThat(value.getAsJsonPrimitive().isString()).isTrue();
-      case "boolean" -> assertThat(value.getAsJsonPrimitive().isBoolean()).isTrue();
-      default -> assertThat(value.getAsJsonPrimitive().isNumber()).isTrue();
-    }
+    return api.resolve(content.getAsJsonObject("schema"));
   }
 
   @Test

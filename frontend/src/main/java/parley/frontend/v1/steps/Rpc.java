@@ -34,6 +34,7 @@ public final class Rpc<F> {
   private Optional<Function<Object, List<TokenScope>>> scopes = Optional.empty();
   private Optional<Predicate<Object>> fromAnywhere = Optional.empty();
   private boolean alwaysSeesGroups;
+  private boolean isForAdministrators;
 
   private boolean isForMonitoring;
 
@@ -198,7 +199,13 @@ public final class Rpc<F> {
   /** Sets who may call. A call for administrators needs the whole account. */
   public Rpc<F> allow(Audience callers) {
     audience = request -> callers;
-    return callers == Audience.ADMINISTRATORS ? needs(TokenScope.ACCOUNT) : this;
+    isForAdministrators = callers == Audience.ADMINISTRATORS;
+    return isForAdministrators ? needs(TokenScope.ACCOUNT) : this;
+  }
+
+  /** Returns whether all requests of the call are for administrators. */
+  public boolean isForAdministrators() {
+    return isForAdministrators;
   }
 
   /** Sets who may send some requests. The others are for members. */
