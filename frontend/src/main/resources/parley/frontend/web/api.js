@@ -1,5 +1,6 @@
 /** Lists the calls of the HTTP interface, from its own description, and lets people try them. */
-import { field, form, h } from './widgets/dom.js';
+import { h } from './widgets/dom.js';
+import { field, form } from './widgets/form.js';
 import { refuseExposedSecrets } from './transport/call.js';
 import { token } from './transport/session.js';
 
@@ -90,9 +91,7 @@ function request(operation, path, values) {
     address: String(query) ? `${path}?${query}` : path,
     headers,
     type: values.file ? values.file.type : type,
-    body:
-      values.file ??
-      (body ? `{${given.join(',')}}` : values.lines),
+    body: values.file ?? (body ? `{${given.join(',')}}` : values.lines),
   };
 }
 
