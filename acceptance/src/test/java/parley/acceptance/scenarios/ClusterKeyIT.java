@@ -78,6 +78,8 @@ class ClusterKeyIT {
     run("mkdir public; cp $CONF/zoo.cfg public".replace("public", folder + "/public"));
     assertThat(fail(WRITE.formatted(folder + "/public"))).contains("Insufficient permission");
     run(WRITE.formatted("$CONF"));
+    assertThat(fail("scripts/zkCli.sh deleteall /note --conf " + folder + "/public"))
+        .contains("Failed to delete");
     String sql = "scripts/parley sql --data $DATA --conf %s 'SELECT text FROM posts()'";
     assertThat(run(sql.formatted("$CONF"))).contains("Hello");
     assertThat(fail(sql.formatted(folder + "/public"))).contains("3056");

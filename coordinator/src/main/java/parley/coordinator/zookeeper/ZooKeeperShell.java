@@ -1,13 +1,18 @@
 package parley.coordinator.zookeeper;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.ZooKeeperMain;
+import org.apache.zookeeper.util.ServiceUtils;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.terminal.Utf8Input;
@@ -23,17 +28,17 @@ public final class ZooKeeperShell {
   private ZooKeeperShell() {}
 
   /**
-   * Takes {@code --conf DIR [COMMAND ARGUMENT...]}. Exits with 2 if the configuration is wrong, and
-   * with 1 if ZooKeeper does not answer.
+   * Takes {@code [--conf DIR] [COMMAND ARGUMENT...]}. Exits with 2 if the configuration is wrong,
+   * and with 1 if ZooKeeper does not answer.
    */
   public static void main(String[] args) throws InterruptedException {
-    if (args.length < 2 || !args[0].equals("--conf")) {
-      System.err.println("zkCli.sh: pass --conf DIR [COMMAND ARGUMENT...]");
-      System.exit(2);
-    }
-    List<String> command = Arrays.asList(Utf8Input.arguments(args)).subList(2, args.length);
+    List<String> typed = List.of(Utf8Input.arguments(args));
     try {
-      run(ClusterConfig.loadForClient(Path.of(args[1])), command);
+      if (typed.size() >= 2 && typed.getFirst().equals("--conf")) {
+        run(config(Path.of(typed.get(1))), typed.subList(2, typed.size()));
+      } else {
+        run(defaultConfig(Path.of(System.getProperty("parley.home", ""))), typed);
+      }
     } catch (ConfigException e) {
       System.err.println("zkCli.sh: " + e.getMessage());
       System.exit(2);
@@ -41,6 +46,26 @@ public final class ZooKeeperShell {
       System.err.println("zkCli.sh: " + e.getMessage());
       System.exit(1);
     }
+  }
+
+  /** Returns the installation's configuration, or that of {@code make run} if it is unedited. */
+  static ClusterConfig defaultConfig(Path home) throws ConfigException {
+    Path own = home.resolve("zk-conf");
+    Path local = own.resolve("local");
+    return config(
+        Files.isDirectory(local) && ClusterConfig.loadForClient(own).isExample() ? local : own);
+  }
+
+  /** Reads a configuration, and refuses one whose addresses are only examples. */
+  static ClusterConfig config(Path folder) throws ConfigException {
+    ClusterConfig config = ClusterConfig.loadForClient(folder);
+    if (config.isExample()) {
+      throw new ConfigException(
+          config.zooCfg()
+              + " has only example addresses; list your machines there, or pass another --conf"
+              + " DIR");
+    }
+    return config;
   }
 
   /**
@@ -57,7 +82,7 @@ public final class ZooKeeperShell {
     arguments.add("-waitforconnection");
     arguments.addAll(command);
     try {
-      open(arguments.toArray(String[]::new), proof);
+      execute(connect(arguments.toArray(String[]::new), proof, command));
     } catch (IOException e) {
       throw new IOException(
           "no ZooKeeper answers at %s within %d s (%s); start the hosts or pass --conf DIR"
@@ -75,16 +100,52 @@ public final class ZooKeeperShell {
     return new WriteProof(() -> keys);
   }
 
-  private static void open(String[] arguments, WriteProof proof)
+  /** Connects a shell. Unless it is interactive, it prints neither a greeting nor events. */
+  private static ZooKeeperMain connect(String[] arguments, WriteProof proof, List<String> command)
       throws IOException, InterruptedException {
-    ZooKeeperMain shell =
-        new ZooKeeperMain(arguments) {
-          @Override
-          protected void connectToZK(String servers) throws InterruptedException, IOException {
-            super.connectToZK(servers);
-            proof.senderFor(zk).run();
+    boolean interactive = command.isEmpty();
+    // Initializes the class now, because its commands keep the standard output that they find.
+    ZooKeeperMain.getCommands();
+    PrintStream out = System.out;
+    if (!interactive) {
+      System.setOut(
+          new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+    }
+    try {
+      return new ZooKeeperMain(arguments) {
+        @Override
+        protected void connectToZK(String servers) throws InterruptedException, IOException {
+          super.connectToZK(servers);
+          proof.senderFor(zk).run();
+          if (!interactive && command.getFirst().equals("deleteall")) {
+            ServiceUtils.setSystemExitProcedure(
+                status -> System.exit(status == 0 && !isDeleted(command, zk) ? 1 : status));
           }
-        };
+        }
+
+        @Override
+        public boolean getPrintWatches() {
+          return interactive && super.getPrintWatches();
+        }
+      };
+    } finally {
+      System.setOut(out);
+    }
+  }
+
+  /** Checks the result of {@code deleteall}, which ends with status 0 even if it was refused. */
+  private static boolean isDeleted(List<String> command, ZooKeeper zk) {
+    String path = command.stream().filter(word -> word.startsWith("/")).findFirst().orElseThrow();
+    try {
+      return zk.exists(path, false) == null;
+    } catch (KeeperException | InterruptedException e) {
+      System.err.println(
+          "zkCli.sh: cannot tell whether " + path + " is deleted: " + e.getMessage());
+      return false;
+    }
+  }
+
+  private static void execute(ZooKeeperMain shell) {
     try {
       // Only its own main method can call this otherwise, and that takes no credentials.
       Method run = ZooKeeperMain.class.getDeclaredMethod("run");

@@ -239,6 +239,11 @@ public final class ClusterConfig {
         .collect(Collectors.joining(", "));
   }
 
+  /** Tells whether zoo.cfg still has only the example addresses with which it is shipped. */
+  public boolean isExample() {
+    return hosts.values().stream().allMatch(Host::isExample);
+  }
+
   /** Returns the ids of the hosts that vote. */
   public SortedSet<Integer> voters() {
     return ids(host -> !host.observes());

@@ -12,7 +12,6 @@ import parley.client.cli.shared.UserError;
 import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
-import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.config.Settings;
 
@@ -151,7 +150,7 @@ record NewMachine(GrowFiles files, Programs programs, Consumer<String> progress)
 
   private boolean isConfigured() throws ConfigException {
     return Files.exists(files.conf().resolve(GrowFiles.ZOO_CFG))
-        && !ClusterConfig.load(files.conf()).hosts().values().stream().allMatch(Host::isExample);
+        && !ClusterConfig.load(files.conf()).isExample();
   }
 
   private void requireUnused() throws ConfigException, IOException, UserError {

@@ -16,7 +16,6 @@ import parley.client.cli.shared.UserError;
 import parley.common.config.BackupSettings;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
-import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.config.Settings;
 import parley.common.config.SetupHost;
@@ -41,7 +40,7 @@ public record SetupFiles(Path conf, Path data) {
     if (SetupHost.matches(config)) {
       return files;
     }
-    if (!config.hosts().values().stream().allMatch(Host::isExample)) {
+    if (!config.isExample()) {
       throw new UserError(
           "%s already describes a cluster, so nothing was changed; see https.md and administration.md"
               .formatted(files.zooCfg()));
