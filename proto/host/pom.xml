@@ -24,6 +24,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>parley</groupId>
       <artifactId>parley-api</artifactId>
       <type>test-jar</type>

@@ -23,6 +23,8 @@ rm -rf "$share"/scripts/{container,debian,distribution,install_tools.sh,run_loca
 cp "$home"/zk-conf/{zoo.cfg,parley.conf} "$here/sudoers" "$share/defaults"
 cp -rH "$home/README.md" "$here/../../design" "$root/usr/share/doc/parley"
 cp "$here/parley.service" "$root/lib/systemd/system"
+install -D -m 644 "$here/completion.bash" "$root/usr/share/bash-completion/completions/parley"
+install -D -m 644 "$here/completion.zsh" "$root/usr/share/zsh/vendor-completions/_parley"
 ln -s ../share/parley/scripts/parley "$root/usr/bin/parley"
 ln -s /etc/parley "$share/zk-conf"
 ln -s /var/lib/parley "$share/data"
@@ -44,7 +46,7 @@ Maintainer: Parley <parley@localhost>
 Installed-Size: $(du -sk "$root" | cut -f1)
 Depends: openjdk-25-jre-headless | java-runtime-headless (>= 25) | java25-runtime-headless, util-linux, adduser, init-system-helpers
 Recommends: ffmpeg, mount, restic, openssh-client
-Suggests: sudo, iproute2, iputils-arping
+Suggests: bash-completion, sudo, iproute2, iputils-arping
 Description: timeline service on three machines that keeps working whatever breaks
  Users, followers and posts: a small Twitter. Nothing that was acknowledged is
  lost, whichever process, machine or network interface fails.

@@ -155,7 +155,10 @@ class DebianPackageIT {
     String modes = bash(lines.formatted(RealHosts.home(), packages)).orThrow().output();
     assertThat(modes)
         .contains(
-            "/usr/share/doc/parley/design/page/pictures.png", "/usr/share/doc/parley/zk-conf");
+            "/usr/share/doc/parley/design/page/pictures.png",
+            "/usr/share/doc/parley/zk-conf",
+            "/usr/share/bash-completion/completions/parley",
+            "/usr/share/zsh/vendor-completions/_parley");
 
     assertThat(modes.lines().filter(line -> line.matches("[-dl]r.*")))
         .hasSizeGreaterThan(50)

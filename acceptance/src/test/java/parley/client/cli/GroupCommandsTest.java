@@ -52,6 +52,68 @@ class GroupCommandsTest extends ClusterCommandTest {
   }
 
   @Test
+  void groupsAreListedForEverybodyOrWithTheRolesOfOneUser() {
+    lines("group create gus chess");
+    lines(
+        "call",
+        "--as",
+        "gus",
+        "UpdateGroup",
+        "{\"group\":\"chess\",\"displayName\":\"Chess club\"}");
+
+    assertThat(lines("group list"))
+        .containsExactly("class5b (closed, 2 members)", "chess (open, 1 member): Chess club");
+    assertThat(lines("group list dora")).containsExactly("class5b (closed, 2 members, manager)");
+    assertThat(lines("group list finn --json"))
+        .singleElement()
+        .asString()
+        .startsWith("{\"group\":\"class5b\",\"id\":")
+        .endsWith(",\"closed\":true,\"members\":2,\"role\":\"MEMBER\"}");
+    lines("group remove finn class5b finn");
+    run("group list finn").assertSays(0, "finn is in no group");
+    run("group list finn class5b").assertSays(2, "list takes no group");
+    sitAt("elsewhere");
+    run("group list dora").assertSays(1, "parley account dora");
+  }
+
+  @Test
+  void timelineOfAGroupHasOnlyItsPostsAndOnlyMembersReadIt() {
+    run("timeline finn --group class5b").assertSays(0, "class5b has no posts yet");
+    lines("follow finn dora");
+    lines("post dora --group class5b One");
+    lines("post dora Public");
+    lines("post finn --group class5b Two");
+
+    assertThat(lines("timeline finn --group class5b"))
+        .containsExactly("dora, in class5b: One", "finn, in class5b: Two");
+    assertThat(lines("timeline dora --group class5b -n 1 --json"))
+        .singleElement()
+        .asString()
+        .contains("\"text\":\"Two\"");
+    run("timeline gus --group class5b").assertSays(1, "class5b");
+    run("timeline --group class5b").assertSays(2, "--group needs a USER");
+    run("timeline finn --group class5b --boosts").assertSays(2, "without --boosts");
+    run("timeline finn --group class5b --live").assertSays(2, "can't be used together");
+  }
+
+  @Test
+  void withJsonErrorsAndNoticesAreObjectsOnStandardError() {
+    CommandRun refused = run("timeline finn --group clas5b --json");
+    assertThat(refused.exitCode()).isOne();
+    assertThat(refused.out()).isEmpty();
+    assertThat(refused.err())
+        .containsPattern("\\{\"error\":\".+\",\"reason\":\"GROUP_NOT_FOUND\"}");
+
+    CommandRun partly = run("group add dora class5b nobody gus --json");
+    assertThat(partly.err()).contains("{\"error\":\"nobody: ", "\"reason\":\"USER_NOT_FOUND\"}");
+    assertThat(partly.lines()).singleElement().asString().contains("\"member\":\"gus\"");
+    assertThat(pipe("x".repeat(5_000), "post dora --json").err())
+        .contains("{\"error\":\"line 1 was not posted");
+    assertThat(run("timeline finn --group class5b --json").err())
+        .contains("{\"notice\":\"class5b has no posts yet\"}");
+  }
+
+  @Test
   void managerChangesMembersAndOneRefusalStopsNoOther() {
     store.createUsers("alice");
     lines("post dora --group class5b Hello");

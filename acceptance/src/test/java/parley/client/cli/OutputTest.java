@@ -54,7 +54,8 @@ class OutputTest extends ClusterCommandTest {
       })
   void commandFailsIfItsOutputCannotBeWritten(String arguments) {
     assertThat(runInto(DISK_FULL, arguments)).isEqualTo(1);
-    assertThat(err.toString()).isEqualTo("parley: cannot write the output: " + DISK_FULL + "\n");
+    String line = arguments.contains("--json") ? "{\"error\":\"%s\"}\n" : "parley: %s\n";
+    assertThat(err.toString()).isEqualTo(line.formatted("cannot write the output: " + DISK_FULL));
   }
 
   @ParameterizedTest

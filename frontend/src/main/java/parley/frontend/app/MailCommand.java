@@ -11,6 +11,7 @@ import parley.common.config.MailSettings;
 import parley.common.terminal.CheckedOutput;
 import parley.common.terminal.Printable;
 import parley.common.terminal.Utf8Input;
+import parley.common.usage.UsageProblem;
 import parley.frontend.mail.smtp.Mail;
 import parley.frontend.mail.smtp.MailAddress;
 import parley.frontend.mail.smtp.MailException;
@@ -76,7 +77,7 @@ public final class MailCommand implements Callable<Integer> {
     return new CommandLine(command)
         .setExpandAtFiles(false)
         .setParameterExceptionHandler((e, arguments) ->
-            command.fail(ExitCode.USAGE, e.getMessage() + " (see parley mail --help)"));
+            command.fail(ExitCode.USAGE, UsageProblem.words(e) + " (see parley mail --help)"));
   }
 
   @Override

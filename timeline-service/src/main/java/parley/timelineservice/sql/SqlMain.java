@@ -96,6 +96,11 @@ public final class SqlMain implements Callable<Integer> {
   private final PrintStream out;
   private final UnaryOperator<String> values;
 
+  /** For {@code parley completion}, which only reads the options. */
+  SqlMain() {
+    this(System.out, UnaryOperator.identity());
+  }
+
   /**
    * @param values converts each value before it is printed
    */

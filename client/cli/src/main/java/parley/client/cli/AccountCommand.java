@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.PasswordInput;
@@ -227,7 +228,7 @@ final class AccountCommand implements Callable<Integer> {
   }
 
   private CodeInput codeInput() {
-    return new CodeInput(new PasswordInput(), spec.commandLine().getErr());
+    return new CodeInput(new PasswordInput(), ErrorOutput.of(spec));
   }
 
   private SignInSteps signInSteps(CodeInput codes) {
@@ -302,7 +303,7 @@ final class AccountCommand implements Callable<Integer> {
     try (ParleyClient client = callers.userOrOperator(name)) {
       List<SignIn> signIns = ParleyClient.await(client.accounts().signIns(name));
       if (signIns.isEmpty()) {
-        spec.commandLine().getErr().println("parley: " + name + " is not signed in anywhere");
+        ErrorOutput.of(spec).notice(name + " is not signed in anywhere");
       }
       for (SignIn each : signIns) {
         print(

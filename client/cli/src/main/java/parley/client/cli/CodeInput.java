@@ -1,19 +1,18 @@
 package parley.client.cli;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.PasswordInput;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
-import parley.common.terminal.Printable;
 
 /** Asks for one-time codes and recovery codes. A person may try again; piped input has one try. */
-record CodeInput(PasswordInput input, PrintWriter err) {
+record CodeInput(PasswordInput input, ErrorOutput err) {
 
   private static final Set<String> ANOTHER_MAY_WORK =
       Set.of(
@@ -54,7 +53,7 @@ record CodeInput(PasswordInput input, PrintWriter err) {
         } else if (!input.isTyped()) {
           throw new UserError(e.getMessage(), e);
         }
-        err.println("parley: " + Printable.of(e.getMessage()));
+        err.error(e.getMessage(), e.reason());
       }
     }
   }

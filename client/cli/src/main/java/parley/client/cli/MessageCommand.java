@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.PostIndex;
@@ -161,7 +162,7 @@ final class MessageCommand implements Callable<Integer> {
     }
     TypedText.forEachLine((line, which) -> {
       Optional<String> refusal = trySend(talks, draft.content(line));
-      refusal.ifPresent(why -> tell(which + " was not sent: " + why));
+      refusal.ifPresent(why -> ErrorOutput.of(spec).error(which + " was not sent: " + why));
       anyFailed |= refusal.isPresent();
     });
   }
@@ -210,6 +211,6 @@ final class MessageCommand implements Callable<Integer> {
   }
 
   private void tell(String notice) {
-    spec.commandLine().getErr().println("parley: " + Printable.of(notice));
+    ErrorOutput.of(spec).notice(notice);
   }
 }

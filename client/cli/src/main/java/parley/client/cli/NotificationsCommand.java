@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.IndexOption;
 import parley.client.cli.shared.Json;
@@ -18,7 +19,6 @@ import parley.client.v1.NotificationDetails;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Subscription;
-import parley.common.terminal.Printable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,9 +76,7 @@ final class NotificationsCommand implements Callable<Integer> {
       List<NotificationDetails> all =
           Pages.first(Math.max(1, newest), conversations::notificationDetails);
       if (all.isEmpty()) {
-        spec.commandLine()
-            .getErr()
-            .println("parley: " + Printable.of(user) + " has no notifications yet");
+        ErrorOutput.of(spec).notice(user + " has no notifications yet");
       } else {
         shown = all.get(0).notification().index();
       }

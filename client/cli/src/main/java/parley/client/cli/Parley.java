@@ -1,5 +1,6 @@
 package parley.client.cli;
 
+import com.google.common.base.Throwables;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -8,44 +9,27 @@ import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.Security;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jline.utils.Signals;
 import parley.client.Channels;
-import parley.client.cli.community.CommunityCommand;
-import parley.client.cli.community.DeletionsCommand;
-import parley.client.cli.community.InviteCommand;
-import parley.client.cli.community.MemberCommand;
-import parley.client.cli.community.PushKeyCommand;
-import parley.client.cli.community.RetentionCommand;
-import parley.client.cli.grow.ChangeCommand;
-import parley.client.cli.grow.GrowCommand;
-import parley.client.cli.grow.JoinCommand;
-import parley.client.cli.load.LoadCommand;
-import parley.client.cli.load.ReplayCommand;
-import parley.client.cli.setup.DestinationCommand;
-import parley.client.cli.setup.DrillCommand;
-import parley.client.cli.setup.SetupCommand;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Style;
 import parley.client.cli.shared.TargetOption;
 import parley.client.cli.shared.UserError;
-import parley.client.cli.shell.ShellCommand;
-import parley.client.cli.status.CheckCommand;
-import parley.client.cli.status.StatusCommand;
-import parley.client.cli.status.WaitCommand;
 import parley.client.v1.ParleyException;
 import parley.common.FileProblem;
 import parley.common.terminal.CheckedOutput;
-import parley.common.terminal.Printable;
 import parley.common.terminal.Utf8Input;
+import parley.common.usage.UsageProblem;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The main class of the command line. It finds the command, and turns each failure into one line
@@ -55,76 +39,20 @@ import picocli.CommandLine.Command;
     name = "parley",
     description = "Talks with a Parley installation.",
     synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "",
     footer = {
-      "  sql            Reads the posts of one host with SQL (parley sql --help).",
-      "  report         Packs logs and status of this host (parley report --help).",
-      "  backup         Saves all data to a file while the hosts keep running.",
-      "  verify         Shows what a backup contains, and whether it is complete.",
-      "  restore        Restores a host's data from a backup.",
-      "  recover        Continues with one host after most others are lost for good.",
-      "  repair         Repairs a damaged log from a backup, and keeps later writes.",
-      "  mail           Tests the mail server (parley mail test ADDRESS).",
       "",
       "Exit status: 0 done, 1 failed or refused, 2 wrong usage, 4 no answer in time,",
       "130 ended by Ctrl-C before it was done. Check has numbers of its own.",
       "A command also fails if it can't write its output.",
+      "With --json, errors are JSON too, on standard error.",
       "Example: parley shell alice"
     },
     mixinStandardHelpOptions = true,
     versionProvider = Parley.Version.class)
-final class Parley implements Runnable {
+final class Parley {
 
-  private static final Map<String, Class<?>> COMMANDS = new LinkedHashMap<>();
-
-  static {
-    COMMANDS.put("setup", SetupCommand.class);
-    COMMANDS.put("shell", ShellCommand.class);
-    COMMANDS.put("post", PostCommand.class);
-    COMMANDS.put("edit", EditCommand.class);
-    COMMANDS.put("message", MessageCommand.class);
-    COMMANDS.put("group", GroupCommand.class);
-    COMMANDS.put("follow", FollowCommand.Follow.class);
-    COMMANDS.put("unfollow", FollowCommand.Unfollow.class);
-    COMMANDS.put("like", ReactionCommand.Like.class);
-    COMMANDS.put("boost", ReactionCommand.Boost.class);
-    COMMANDS.put("bookmark", ReactionCommand.Bookmark.class);
-    COMMANDS.put("mute", MuteCommand.class);
-    COMMANDS.put("block", BlockCommand.class);
-    COMMANDS.put("remove", RemoveCommand.class);
-    COMMANDS.put("account", AccountCommand.class);
-    COMMANDS.put("timeline", TimelineCommand.class);
-    COMMANDS.put("thread", ThreadCommand.class);
-    COMMANDS.put("notifications", NotificationsCommand.class);
-    COMMANDS.put("search", SearchCommand.class);
-    COMMANDS.put("users", UsersCommand.class);
-    COMMANDS.put("community", CommunityCommand.class);
-    COMMANDS.put("member", MemberCommand.class);
-    COMMANDS.put("invite", InviteCommand.class);
-    COMMANDS.put("retention", RetentionCommand.class);
-    COMMANDS.put("deletions", DeletionsCommand.class);
-    COMMANDS.put("call", CallCommand.class);
-    COMMANDS.put("status", StatusCommand.class);
-    COMMANDS.put("check", CheckCommand.class);
-    COMMANDS.put("wait", WaitCommand.class);
-    COMMANDS.put("certs", CertsCommand.class);
-    COMMANDS.put("push-key", PushKeyCommand.class);
-    COMMANDS.put("destination", DestinationCommand.class);
-    COMMANDS.put("drill", DrillCommand.class);
-    COMMANDS.put("grow", GrowCommand.class);
-    COMMANDS.put("replace", ChangeCommand.Replace.class);
-    COMMANDS.put("observer", ChangeCommand.Observer.class);
-    COMMANDS.put("join", JoinCommand.class);
-    COMMANDS.put("demo", DemoCommand.class);
-    COMMANDS.put("load", LoadCommand.class);
-    COMMANDS.put("replay", ReplayCommand.class);
-    COMMANDS.put("help", CommandLine.HelpCommand.class);
-  }
-
-  /** Commands that {@code scripts/parley} starts with another main class. */
-  static final List<String> HOST_COMMANDS =
-      List.of("sql", "report", "backup", "verify", "restore", "recover", "repair", "mail");
-
-  @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
+  private Parley() {}
 
   /** Runs one command and exits with its status. */
   public static void main(String[] args) {
@@ -135,7 +63,8 @@ final class Parley implements Runnable {
       interruptOnTermination(Thread.currentThread());
     }
     PrintWriter err = writer(new FileOutputStream(FileDescriptor.err));
-    int status = run(CheckedOutput.standard(), err, Utf8Input.arguments(args));
+    String[] arguments = Utf8Input.arguments(ErrorOutput.of(err, List.of(args))::error, args);
+    int status = run(CheckedOutput.standard(), err, arguments);
     Channels.endAll();
     System.exit(status);
   }
@@ -145,7 +74,7 @@ final class Parley implements Runnable {
     PrintWriter out = writer(standardOut);
     int status = commandLine(arguments).setOut(out).setErr(err).execute(arguments);
     out.flush();
-    return standardOut.exitStatus(status, err);
+    return standardOut.exitStatus(status, ErrorOutput.of(err, List.of(arguments))::error);
   }
 
   /**
@@ -188,13 +117,15 @@ final class Parley implements Runnable {
   static CommandLine commandLine(String... arguments) {
     CommandLine commandLine = new CommandLine(new Parley());
     String first = arguments.length == 0 ? "" : arguments[0];
-    if (first.equals("help")) {
-      COMMANDS.forEach(commandLine::addSubcommand);
-    } else if (COMMANDS.containsKey(first)) {
-      commandLine.addSubcommand(first, COMMANDS.get(first));
+    Map<String, Class<?>> commands = Commands.ofClient();
+    if (first.equals("help") || first.equals("completion")) {
+      commands.forEach(commandLine::addSubcommand);
+    } else if (commands.containsKey(first)) {
+      commandLine.addSubcommand(first, commands.get(first));
     } else {
-      COMMANDS.forEach((name, command) -> commandLine.addSubcommand(name, outline(command)));
+      commands.keySet().forEach(name -> commandLine.addSubcommand(name, CommandSpec.create()));
     }
+    Commands.listIn(commandLine.getCommandSpec().usageMessage());
     commandLine
         .getSubcommands()
         .values()
@@ -217,64 +148,41 @@ final class Parley implements Runnable {
     };
   }
 
-  /** Describes a command as far as the list of commands needs it. */
-  private static CommandLine.Model.CommandSpec outline(Class<?> command) {
-    CommandLine.Model.CommandSpec outline = CommandLine.Model.CommandSpec.create();
-    Command about = command.getAnnotation(Command.class);
-    outline.usageMessage().header(about.header()).description(about.description());
-    return outline;
-  }
-
   private static PrintWriter writer(OutputStream out) {
     return new PrintWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8), true);
   }
 
   private static int wrongUsage(CommandLine.ParameterException e, String[] args) {
     CommandLine command = e.getCommandLine();
-    command
-        .getErr()
-        .println(
-            "parley: "
-                + oneLine(problem(e))
-                + " (see "
-                + command.getCommandSpec().qualifiedName()
-                + " --help)");
-    return command.getCommandSpec().exitCodeOnInvalidInput();
+    CommandSpec spec = command.getCommandSpec();
+    ErrorOutput.of(spec)
+        .error("%s (see %s --help)".formatted(oneLine(problem(e)), spec.qualifiedName()));
+    return spec.exitCodeOnInvalidInput();
   }
 
   private static String problem(CommandLine.ParameterException e) {
-    if (!(e instanceof CommandLine.UnmatchedArgumentException unmatched)) {
-      // Only the command "help" reports a value that belongs to no argument.
-      return e.getArgSpec() == null && e.getValue() != null
-          ? noHelp(e.getValue(), e.getCommandLine())
-          : e.getMessage().replaceFirst("^Error: ", "");
-    }
-    String typed = unmatched.getUnmatched().get(0).split("=", 2)[0];
     CommandLine command = e.getCommandLine();
-    boolean isCommandMissing = !command.getSubcommands().isEmpty();
-    if (unmatched.isUnknownOption()) {
-      return "unknown option '%s'%s%s"
-          .formatted(
-              typed,
-              didYouMean(typed, command.getCommandSpec().optionsMap().keySet()),
-              isCommandMissing ? "; put a command's options after the command" : "");
+    if (e instanceof CommandLine.UnmatchedArgumentException unmatched) {
+      return UsageProblem.words(e) + advice(unmatched);
     }
-    if (!isCommandMissing) {
-      return "unexpected argument '" + typed + "'";
+    // Only the command "help" reports a value that belongs to the root.
+    if (command.getParent() != null || e.getArgSpec() != null || e.getValue() == null) {
+      return UsageProblem.words(e);
     }
-    return noCommand(typed, command);
+    return Commands.ofHosts().containsKey(e.getValue())
+        ? "type parley " + e.getValue() + " --help"
+        : UsageProblem.words(e) + didYouMean(e.getValue(), Commands.names());
   }
 
-  private static String noHelp(String name, CommandLine command) {
-    return HOST_COMMANDS.contains(name)
-        ? "type parley " + name + " --help"
-        : noCommand(name, command);
-  }
-
-  private static String noCommand(String typed, CommandLine command) {
-    List<String> commands = new ArrayList<>(command.getSubcommands().keySet());
-    commands.addAll(HOST_COMMANDS);
-    return "there is no command '" + typed + "'" + didYouMean(typed, commands);
+  private static String advice(CommandLine.UnmatchedArgumentException e) {
+    String typed = e.getUnmatched().getFirst().split("=", 2)[0];
+    CommandLine command = e.getCommandLine();
+    Set<String> subcommands = command.getSubcommands().keySet();
+    if (e.isUnknownOption()) {
+      return didYouMean(typed, command.getCommandSpec().optionsMap().keySet())
+          + (subcommands.isEmpty() ? "" : "; put a command's options after the command");
+    }
+    return didYouMean(typed, command.getParent() == null ? Commands.names() : subcommands);
   }
 
   private static String didYouMean(String typed, Collection<String> names) {
@@ -285,7 +193,12 @@ final class Parley implements Runnable {
     if (e instanceof InterruptedException) {
       return ExitCode.INTERRUPTED;
     }
-    command.getErr().println("parley: " + oneLine(words(e, command)));
+    Optional<String> reason =
+        Throwables.getCausalChain(e).stream()
+            .filter(ParleyException.class::isInstance)
+            .findFirst()
+            .flatMap(refusal -> ((ParleyException) refusal).reason());
+    ErrorOutput.of(command.getCommandSpec()).error(oneLine(words(e, command)), reason);
     return exitCode(e);
   }
 
@@ -331,12 +244,7 @@ final class Parley implements Runnable {
   }
 
   private static String oneLine(String message) {
-    return Printable.of(String.valueOf(message).replaceAll("\\s*\\R\\s*", " "));
-  }
-
-  @Override
-  public void run() {
-    throw new CommandLine.ParameterException(spec.commandLine(), "a command is missing");
+    return String.valueOf(message).replaceAll("\\s*\\R\\s*", " ");
   }
 
   /** Returns the release from the jar, where the build has written it. */

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.PostIndex;
@@ -203,7 +204,7 @@ final class PostCommand implements Callable<Integer> {
         (line, which) ->
             tryGroupPost(client, line)
                 .ifPresent(why -> {
-                  tell(which + " was not posted: " + Printable.of(why));
+                  reportRefused(which, why);
                   exitCode.set(ExitCode.FAILURE);
                 });
     if (text.isPresent()) {
@@ -260,7 +261,7 @@ final class PostCommand implements Callable<Integer> {
   private void postLines(TypedText.LineConsumer poster)
       throws IOException, InterruptedException, ParleyException {
     if (Terminals.isIn()) {
-      tell("each line you type is posted; press Ctrl-D to end");
+      ErrorOutput.of(spec).notice("each line you type is posted; press Ctrl-D to end");
     }
     TypedText.forEachLine(poster);
   }
@@ -271,11 +272,11 @@ final class PostCommand implements Callable<Integer> {
         content(text),
         outbox,
         index -> print(text, index, List.of()),
-        why -> tell(which + " was not posted: " + why));
+        why -> reportRefused(which, why));
   }
 
-  private void tell(String notice) {
-    spec.commandLine().getErr().println("parley: " + notice);
+  private void reportRefused(String which, String why) {
+    ErrorOutput.of(spec).error(which + " was not posted: " + why);
   }
 
   private void print(String text, long index, List<Picture> uploaded) {

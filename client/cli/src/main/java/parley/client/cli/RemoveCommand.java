@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.PostIndex;
 import parley.client.cli.shared.RuleNumber;
@@ -106,10 +107,8 @@ final class RemoveCommand implements Callable<Integer> {
         } else if (maybeRemoveMessage(client, posts.user, index)) {
           spec.commandLine().getOut().println("deleted message " + which);
         } else {
-          spec.commandLine()
-              .getErr()
-              .println(
-                  "parley: there is no post " + which + ", and no message that you can delete");
+          ErrorOutput.of(spec)
+              .error("there is no post " + which + ", and no message that you can delete");
           exitCode = ExitCode.FAILURE;
         }
       }

@@ -1,7 +1,6 @@
 package parley.client.cli;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.IndexOption;
 import parley.client.cli.shared.Json;
@@ -77,7 +77,7 @@ final class SearchCommand implements Callable<Integer> {
     try (ParleyClient client = callers.reader()) {
       List<PostDetails> found = find(client.conversations(""));
       if (found.isEmpty()) {
-        spec.commandLine().getErr().println("parley: no posts found");
+        ErrorOutput.of(spec).notice("no posts found");
       }
       Collections.reverse(found);
       found.forEach(post -> spec.commandLine().getOut().println(format.apply(post)));
@@ -100,18 +100,18 @@ final class SearchCommand implements Callable<Integer> {
       String text = String.join(" ", others);
       return collect(
           newest,
-          spec.commandLine().getErr(),
+          ErrorOutput.of(spec),
           page -> conversations.searchWithOperators(text, "", tag.get(), page));
     }
     return collect(
         newest,
-        spec.commandLine().getErr(),
+        ErrorOutput.of(spec),
         page -> conversations.searchWithOperators(query, author, "", page));
   }
 
   /** Reads pages until there are enough results, and reports once that a page has ended early. */
   static <T> List<T> collect(
-      int count, PrintWriter err, Function<PageRequest, CompletableFuture<Page<T>>> search)
+      int count, ErrorOutput err, Function<PageRequest, CompletableFuture<Page<T>>> search)
       throws InterruptedException, ParleyException {
     AtomicBoolean hasReported = new AtomicBoolean();
     return Pages.first(
@@ -123,10 +123,9 @@ final class SearchCommand implements Callable<Integer> {
                   if (page.items().size() < request.size()
                       && page.next().isPresent()
                       && !hasReported.getAndSet(true)) {
-                    err.println(
-                        "parley: still searching older posts, which is slow while the search"
+                    err.notice(
+                        "still searching older posts, which is slow while the search"
                             + " index is behind; press Ctrl-C to stop");
-                    err.flush();
                   }
                   return page;
                 }));

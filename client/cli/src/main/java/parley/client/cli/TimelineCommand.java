@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.IndexOption;
 import parley.client.cli.shared.Json;
@@ -23,7 +24,6 @@ import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.PostDetails;
 import parley.client.v1.Subscription;
-import parley.common.terminal.Printable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "timeline",
     description = {
-      "Shows a user's home timeline, or the posts by everyone. The newest post is last.",
+      "Shows a user's home timeline, a group's posts, or the posts by everyone.",
+      "The newest post is last.",
       "Ctrl-C ends --live, with exit status 0."
     },
     footer = {
@@ -45,6 +46,7 @@ import picocli.CommandLine.Parameters;
       "  parley timeline alice -n 50 --live",
       "  parley timeline bob -i --boosts",
       "  parley timeline bob --posts --json",
+      "  parley timeline finn --group class5b",
       "  parley timeline --public"
     },
     mixinStandardHelpOptions = true)
@@ -93,12 +95,26 @@ final class TimelineCommand implements Callable<Integer> {
 
     @Option(names = "--public", description = "Show posts by everyone. Takes no USER.")
     private boolean everybodys;
+
+    @Option(
+        names = "--group",
+        paramLabel = "NAME",
+        description = "Show the posts of this group instead. USER must be a member.")
+    private String group;
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException {
     if (newest < 0) {
       throw new ParameterException(spec.commandLine(), "-n must be 0 or more, not " + newest);
+    }
+    if (kind.group != null && user == null) {
+      throw new ParameterException(
+          spec.commandLine(), "--group needs a USER who is a member of the group");
+    }
+    if (kind.group != null && boosts) {
+      throw new ParameterException(
+          spec.commandLine(), "--group shows each post once, without --boosts");
     }
     if (kind.everybodys == (user != null)) {
       throw new ParameterException(
@@ -122,6 +138,10 @@ final class TimelineCommand implements Callable<Integer> {
       }
       if (kind.posts) {
         show(client, Pages.first(newest, page -> anybody.posts(user, filters, page)));
+        return ExitCode.OK;
+      }
+      if (kind.group != null) {
+        show(client, Pages.first(newest, page -> client.groups(user).posts(kind.group, page)));
         return ExitCode.OK;
       }
       String cursor = showHomeTimeline(client, filters);
@@ -170,18 +190,21 @@ final class TimelineCommand implements Callable<Integer> {
       return "there are no posts yet";
     }
     if (kind.posts) {
-      return "%s has not posted yet";
+      return user + " has not posted yet";
+    }
+    if (kind.group != null) {
+      return kind.group + " has no posts yet";
     }
     return ParleyClient.await(client.followees(user, PageRequest.first(1))).items().isEmpty()
         ? "%1$s doesn't follow anyone yet; to see posts here: parley follow %1$s NAME"
-        : "the users that %s follows have not posted yet";
+            .formatted(user)
+        : "the users that %s follows have not posted yet".formatted(user);
   }
 
   private void show(ParleyClient client, List<PostDetails> newestFirst)
       throws InterruptedException, ParleyException {
     if (newestFirst.isEmpty() && newest > 0) {
-      String why = whyEmpty(client).formatted(user == null ? "" : Printable.of(user));
-      spec.commandLine().getErr().println("parley: " + why);
+      ErrorOutput.of(spec).notice(whyEmpty(client));
     }
     List<PostDetails> oldestFirst = new ArrayList<>(newestFirst);
     Collections.reverse(oldestFirst);

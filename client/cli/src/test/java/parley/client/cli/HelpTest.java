@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** All commands explain themselves in the same way. */
 class HelpTest {
@@ -30,7 +31,15 @@ class HelpTest {
     return Stream.of(commands())
         .filter(name ->
             !List.of(
-                    "certs", "setup", "destination", "drill", "grow", "replace", "observer", "join")
+                    "completion",
+                    "certs",
+                    "setup",
+                    "destination",
+                    "drill",
+                    "grow",
+                    "replace",
+                    "observer",
+                    "join")
                 .contains(name));
   }
 
@@ -54,7 +63,32 @@ class HelpTest {
     assertThat(help)
         .contains("0 done", "1 failed", "2 wrong usage", "4 no answer", "130")
         .doesNotContain("\u001b");
-    assertThat(Parley.HOST_COMMANDS).allMatch(command -> help.contains("\n  " + command + " "));
-    assertThat(commands()).allMatch(command -> help.matches("(?s).*\n  " + command + " +\\w.*"));
+    assertThat(Commands.names())
+        .contains(commands())
+        .doesNotHaveDuplicates()
+        .allMatch(command -> help.matches("(?s).*\n  " + command + " +\\w.*"));
+  }
+
+  /** The completion script keeps an option's choices in a variable that is named by its label. */
+  @ParameterizedTest
+  @MethodSource("commands")
+  void optionsWithChoicesHaveLabelsOfTheirOwn(String command) {
+    assertThat(Parley.commandLine(command).getSubcommands().get(command).getCommandSpec().options())
+        .filteredOn(option -> option.completionCandidates() != null)
+        .extracting(OptionSpec::paramLabel)
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void helpGroupsTheCommandsUnderHeadings() {
+    assertThat(CommandRun.offline("--help").out())
+        .containsSubsequence(
+            "\n\nPosting:\n",
+            "\n  post ",
+            "\n\nMonitoring:\n  status ",
+            "\n  sql ",
+            "\n\nBackups and recovery:\n  backup ")
+        .doesNotContain("Commands:")
+        .isEqualTo(CommandRun.offline("help").out());
   }
 }

@@ -111,7 +111,7 @@ class ParleyTest extends CommandTest {
     run("follow alice bob carl").assertSays(2, "unexpected argument 'carl'");
     run("--server a users")
         .assertSays(2, "'--server'", "put a command's options after the command");
-    run("account alice --about --json").assertSays(2, "--about needs a value", "--about=--json");
+    run("account alice --about --tls").assertSays(2, "--about needs a value", "--about=--tls");
     run("help backup").assertSays(2, "parley backup --help");
     assertThat(run("check --sever a").exitCode()).as("the status of monitors").isEqualTo(3);
   }

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.v1.Page;
 
 class SearchCommandTest {
   private final StringWriter err = new StringWriter();
+  private final ErrorOutput notices = ErrorOutput.of(new PrintWriter(err), List.of());
 
   @Test
   void aSearchSaysOnceThatItContinuesBeforeItAsksAgain() throws Exception {
@@ -20,7 +22,7 @@ class SearchCommandTest {
     List<String> found =
         SearchCommand.collect(
             3,
-            new PrintWriter(err),
+            notices,
             request -> {
               linesAtRequest.add(err.toString().lines().count());
               return CompletableFuture.completedFuture(
@@ -35,7 +37,7 @@ class SearchCommandTest {
   void aFullPageNeedsNoNotice() throws Exception {
     SearchCommand.collect(
         1,
-        new PrintWriter(err),
+        notices,
         request ->
             CompletableFuture.completedFuture(new Page<>(List.of("post"), Optional.of("older"))));
     assertThat(err.toString()).isEmpty();

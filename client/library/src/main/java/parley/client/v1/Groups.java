@@ -1,6 +1,7 @@
 package parley.client.v1;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -9,18 +10,38 @@ import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreateGroupRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.GetGroupRequest;
+import parley.proto.v1.ListGroupPostsRequest;
+import parley.proto.v1.ListGroupsRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.RemoveGroupMemberRequest;
 import parley.proto.v1.SetGroupMemberRequest;
 
 /**
- * Creates groups, changes their members and posts to them, as one user. The client needs that
- * user's token and {@link ClientOptions#withGroups}. For other operations, use {@link
- * ParleyClient#call}. Thread-safe.
+ * Lists and creates groups, changes their members, and reads and writes their posts, as one user.
+ * The client needs that user's token and {@link ClientOptions#withGroups}. For other operations,
+ * use {@link ParleyClient#call}. Thread-safe.
  */
 public final class Groups {
   private final ParleyClient client;
   private final String user;
+
+  /** The role of a user in a group. */
+  public enum Role {
+    /** Has asked to join, and reads nothing yet. */
+    REQUESTED,
+    MEMBER,
+    MANAGER
+  }
+
+  /**
+   * A group in a list.
+   *
+   * @param displayName empty if the group has none
+   * @param members the number of members, including the managers
+   * @param role the role of the user whose token the client has
+   */
+  public record Group(
+      String name, long id, String displayName, boolean closed, int members, Optional<Role> role) {}
 
   Groups(ParleyClient client, String user) {
     this.client = client;
@@ -52,6 +73,48 @@ public final class Groups {
           }
           return failure == null;
         });
+  }
+
+  /** Lists all groups, the oldest first. Everybody who may read the community can do this. */
+  public CompletableFuture<Page<Group>> all(PageRequest page) {
+    return list(ListGroupsRequest.newBuilder(), page);
+  }
+
+  /** Lists the groups in which the user has a role, the oldest first. */
+  public CompletableFuture<Page<Group>> own(PageRequest page) {
+    return list(ListGroupsRequest.newBuilder().setMine(true), page);
+  }
+
+  private CompletableFuture<Page<Group>> list(ListGroupsRequest.Builder request, PageRequest page) {
+    return client
+        .call(ParleyGrpc.getListGroupsMethod(), page.applyTo(request).build())
+        .thenApply(
+            found -> Messages.page(found.getGroupsList(), Groups::group, found.getNextPageToken()));
+  }
+
+  private static Group group(parley.proto.v1.Group group) {
+    Optional<Role> role =
+        switch (group.getRole()) {
+          case REQUESTED -> Optional.of(Role.REQUESTED);
+          case GROUP_MEMBER -> Optional.of(Role.MEMBER);
+          case MANAGER -> Optional.of(Role.MANAGER);
+          case GROUP_ROLE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+        };
+    return new Group(
+        group.getName(),
+        group.getId(),
+        group.getDisplayName(),
+        group.getClosed(),
+        group.getMemberCount(),
+        role);
+  }
+
+  /** Lists the posts of a group, the newest first, as one of its members. */
+  public CompletableFuture<Page<PostDetails>> posts(String group, PageRequest page) {
+    var request = ListGroupPostsRequest.newBuilder().setGroup(group).setViewer(user);
+    return client
+        .call(ParleyGrpc.getListGroupPostsMethod(), page.applyTo(request).build())
+        .thenApply(found -> Messages.details(found.getPostsList(), found.getNextPageToken()));
   }
 
   /** Adds a member or approves a request, as a manager. Returns false for an existing member. */

@@ -5,6 +5,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.util.function.Consumer;
 
 /**
  * Lets a command fail if its output could not be written. The JDK's printers hide such errors, so
@@ -58,11 +59,16 @@ public final class CheckedOutput extends OutputStream {
    *
    * @param status the exit status if all output was written
    */
-  public synchronized int exitStatus(int status, PrintWriter err) {
+  public int exitStatus(int status, PrintWriter err) {
+    return exitStatus(status, problem -> err.println("parley: " + problem));
+  }
+
+  /** Does the same for a command that formats its errors itself. */
+  public synchronized int exitStatus(int status, Consumer<String> errors) {
     if (failure == null || READER_ENDED.equals(failure.getMessage())) {
       return status;
     }
-    err.println("parley: cannot write the output: " + Printable.of(failure.getMessage()));
+    errors.accept("cannot write the output: " + Printable.of(failure.getMessage()));
     return status == OK ? FAILED : status;
   }
 }

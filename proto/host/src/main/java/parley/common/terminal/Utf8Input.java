@@ -13,6 +13,7 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /**
  * Reads text from people and programs, as their editors save it: in UTF-8, or in UTF-16 with a byte
@@ -41,11 +42,16 @@ public final class Utf8Input {
    * one, and ends the program with status 2.
    */
   public static String[] arguments(String... arguments) {
+    return arguments(problem -> System.err.println("parley: " + problem), arguments);
+  }
+
+  /** Does the same for a command that formats its errors itself. */
+  public static String[] arguments(Consumer<String> errors, String... arguments) {
     for (String argument : arguments) {
       if (argument.indexOf(REPLACEMENT) >= 0) {
-        System.err.printf(
-            "parley: cannot read '%s': it is not UTF-8, or this machine has no locale C.UTF-8%n",
-            Printable.of(argument));
+        errors.accept(
+            "cannot read '%s': it is not UTF-8, or this machine has no locale C.UTF-8"
+                .formatted(Printable.of(argument)));
         System.exit(MISUSED);
       }
     }

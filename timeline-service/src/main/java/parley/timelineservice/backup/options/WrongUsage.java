@@ -1,6 +1,7 @@
 package parley.timelineservice.backup.options;
 
 import parley.common.terminal.Printable;
+import parley.common.usage.UsageProblem;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
@@ -16,7 +17,7 @@ public final class WrongUsage implements IParameterExceptionHandler {
         .getErr()
         .println(
             "%s: %s (see %1$s --help)"
-                .formatted(name, Printable.of(e.getMessage().replaceAll("\\s+", " "))));
+                .formatted(name, Printable.of(UsageProblem.words(e).replaceAll("\\s+", " "))));
     return command.getCommandSpec().exitCodeOnInvalidInput();
   }
 }

@@ -87,7 +87,7 @@ public final class BackupCommand implements Callable<Integer> {
           writesNone
               ? (confirmOff ? "--confirm-off" : "--skip-for-upgrade")
                   + " writes no backup; omit FILE and --pictures"
-              : "Missing required parameter: 'FILE'");
+              : "FILE is missing");
     }
     HostArguments host = options.host();
     ClusterConfig config = ClusterConfig.load(host.conf());

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.Pages;
@@ -101,26 +102,26 @@ public final class CommunityCommand implements Callable<Integer> {
 
   @Option(
       names = "--readers",
-      paramLabel = "WHO",
+      paramLabel = "READERS",
       description = "Who may read: everybody, or members, which closes the community.")
   private Readers readers;
 
   @Option(
       names = "--joiners",
-      paramLabel = "WHO",
+      paramLabel = "JOINERS",
       description =
           "Who may join: everybody, approved (by an administrator), or invited (with a link).")
   private Joiners joiners;
 
   @Option(
       names = "--group-creators",
-      paramLabel = "WHO",
+      paramLabel = "CREATORS",
       description = "Who may create groups: members, or staff (and administrators).")
   private Permitted groupCreators;
 
   @Option(
       names = "--posters",
-      paramLabel = "WHO",
+      paramLabel = "POSTERS",
       description = "Who may start posts outside groups: members, or staff (and administrators).")
   private Permitted posters;
 
@@ -344,7 +345,7 @@ public final class CommunityCommand implements Callable<Integer> {
     try (ParleyClient client = callers.administrator()) {
       OpenReports open =
           new OpenReports(
-              client.community(), spec.commandLine().getOut(), spec.commandLine().getErr(), json);
+              client.community(), spec.commandLine().getOut(), ErrorOutput.of(spec), json);
       if (reports) {
         open.show();
       } else {
@@ -358,7 +359,7 @@ public final class CommunityCommand implements Callable<Integer> {
       int count = newest == null ? DEEDS : newest;
       List<Deed> deeds = Pages.first(count, client.community()::deeds);
       if (deeds.isEmpty() && count > 0) {
-        spec.commandLine().getErr().println("parley: administrators have done nothing yet");
+        ErrorOutput.of(spec).notice("administrators have done nothing yet");
       }
       Collections.reverse(deeds);
       deeds.forEach(deed -> spec.commandLine().getOut().println(json ? Json.of(deed) : line(deed)));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.Pages;
@@ -52,7 +53,7 @@ public final class DeletionsCommand implements Callable<Integer> {
         List<PendingDeletion> all = Pages.all(retention::pendingDeletions);
         all.forEach(one -> print(describe(one), one));
         if (all.isEmpty()) {
-          spec.commandLine().getErr().println("parley: no deletion is pending");
+          ErrorOutput.of(spec).notice("no deletion is pending");
         }
       } else {
         boolean changed = ParleyClient.await(retention.undoDeletion(undone));

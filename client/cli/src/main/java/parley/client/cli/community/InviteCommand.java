@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.Pages;
@@ -252,6 +253,6 @@ public final class InviteCommand implements Callable<Integer> {
   }
 
   private void tell(String notice) {
-    spec.commandLine().getErr().println("parley: " + Printable.of(notice));
+    ErrorOutput.of(spec).notice(notice);
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.Pages;
@@ -166,7 +167,7 @@ public final class MemberCommand implements Callable<Integer> {
       }
     }
     if (isEmpty) {
-      spec.commandLine().getErr().println("parley: all users are plain members");
+      ErrorOutput.of(spec).notice("all users are plain members");
     }
   }
 

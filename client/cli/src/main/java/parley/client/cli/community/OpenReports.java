@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.Pages;
 import parley.client.cli.shared.UserError;
@@ -19,7 +20,7 @@ import parley.common.terminal.Printable;
  * Shows and closes reports. The page does the same, but not for operators. Only they can read a
  * report about the only administrator.
  */
-record OpenReports(Community community, PrintWriter out, PrintWriter err, boolean json) {
+record OpenReports(Community community, PrintWriter out, ErrorOutput err, boolean json) {
 
   private record ReportFields(
       long index,
@@ -56,7 +57,7 @@ record OpenReports(Community community, PrintWriter out, PrintWriter err, boolea
   void show() throws InterruptedException, ParleyException {
     List<Report> reports = Pages.all(community::reports);
     if (reports.isEmpty()) {
-      err.println("parley: no report is open");
+      err.notice("no report is open");
     }
     Collections.reverse(reports);
     reports.forEach(this::print);

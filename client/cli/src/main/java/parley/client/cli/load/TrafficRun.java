@@ -1,11 +1,11 @@
 package parley.client.cli.load;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Progress;
 import parley.client.cli.shared.UserError;
@@ -42,14 +42,13 @@ final class TrafficRun {
   int carryOut(String task, TrafficPlan plan)
       throws IOException, InterruptedException, ParleyException, UserError {
     ClusterOption cluster = callers.cluster();
-    PrintWriter err = spec.commandLine().getErr();
+    ErrorOutput err = ErrorOutput.of(spec);
     String run = task + "-" + Integer.toHexString(ThreadLocalRandom.current().nextInt());
     TrafficReport report;
     boolean posted = false;
     boolean done = true;
     try (Progress progress = Progress.of(task, plan.posts() + plan.deliveries());
-        ParleyClient client =
-            cluster.connect(notice -> err.println(progress.above("parley: " + notice)));
+        ParleyClient client = cluster.connect(err.above(progress)::notice);
         Traffic traffic = new Traffic(client, plan, run, cluster.timeout(), progress::stepTo)) {
       if (Callers.overview(client).settings().isClosed()) {
         throw new UserError(
@@ -61,15 +60,14 @@ final class TrafficRun {
       }
       try {
         traffic.prepare();
-        err.println(progress.above(announcement(plan)));
+        err.above(progress).notice(announcement(plan));
         posted = true;
         report = traffic.run();
       } finally {
         // Also after Ctrl-C and failures. A second Ctrl-C ends the program at once.
         if (!keepPosts) {
           if (posted) {
-            err.println(
-                progress.above("parley: deleting the posts; press Ctrl-C to keep the rest"));
+            err.above(progress).notice("deleting the posts; press Ctrl-C to keep the rest");
           }
           done = undo(traffic, run, progress);
         }
@@ -97,7 +95,7 @@ final class TrafficRun {
   }
 
   private String announcement(TrafficPlan plan) {
-    return "parley: everyone can see these %d posts by %d users, such as %s, in the public timeline%s"
+    return "everyone can see these %d posts by %d users, such as %s, in the public timeline%s"
         .formatted(
             plan.posts(),
             plan.authors().size(),
@@ -111,8 +109,8 @@ final class TrafficRun {
       traffic.undo(remover);
       return true;
     } catch (ParleyException e) {
-      String left = "parley: some posts that begin with '%s' may not have been deleted: %s";
-      spec.commandLine().getErr().println(progress.above(left.formatted(run, e.getMessage())));
+      String left = "some posts that begin with '%s' may not have been deleted: %s";
+      ErrorOutput.of(spec).above(progress).error(left.formatted(run, e.getMessage()), e.reason());
       return false;
     }
   }

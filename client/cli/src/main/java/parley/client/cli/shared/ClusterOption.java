@@ -1,7 +1,6 @@
 package parley.client.cli.shared;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -113,8 +112,7 @@ public final class ClusterOption {
   }
 
   private ParleyClient telling(ParleyClient client) {
-    PrintWriter err = spec.commandLine().getErr();
-    return telling(client, notice -> err.println("parley: " + notice));
+    return telling(client, ErrorOutput.of(spec)::notice);
   }
 
   private static ParleyClient telling(ParleyClient client, Consumer<String> reader) {

@@ -2,6 +2,7 @@ package parley.client.cli.status;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import parley.client.cli.shared.ErrorOutput;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Seconds;
 import parley.client.cli.shared.TargetOption;
@@ -42,10 +43,8 @@ public final class WaitCommand implements Callable<Integer> {
     try (ServingWatch watch = new ServingWatch(target.addresses(), target.trust())) {
       boolean serving = all ? watch.awaitAll(timeout) : watch.awaitAny(timeout);
       if (!serving) {
-        spec.commandLine()
-            .getErr()
-            .println(
-                "parley: not ready after " + Seconds.shown(timeout) + ": " + watch.notServing());
+        ErrorOutput.of(spec)
+            .error("not ready after " + Seconds.shown(timeout) + ": " + watch.notServing());
       }
       return serving ? ExitCode.OK : ExitCode.UNREACHABLE;
     }
