@@ -67,6 +67,7 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
     need /usr/bin/curl curl
     need vdirsyncer vdirsyncer
     need /usr/bin/zsh zsh
+    need /usr/bin/strace strace
     # This package also starts a server, which does not belong on a developer's machine.
     ! $ci || need promtool prometheus
   elif [[ $target == operations ]]; then

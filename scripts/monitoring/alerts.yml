@@ -80,6 +80,20 @@ groups:
         annotations:
           summary: "Of 100 batches one takes longer than {{ $value | humanizeDuration }} to be committed."
 
+      - alert: ParleySlowCalls
+        expr: rate(parley_slow_calls_total[5m]) > 0.05
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Calls at {{ $labels.instance }} are slow, and the cause is {{ $labels.cause }}. `parley status --history` says more."
+
+      - alert: ParleyCallsFail
+        expr: sum by (instance) (rate(parley_call_seconds_count{outcome="failed"}[5m])) > 0.05
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot answer calls. `parley status` says why."
+
       - alert: ParleyLag
         expr: parley_lag_commands > 10000
         for: 5m

@@ -39,6 +39,7 @@ import parley.acceptance.cluster.CommandRun;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.PostDetails;
 import parley.frontend.call.Connections;
+import parley.frontend.fake.IdleMeter;
 import parley.frontend.fake.ManualPlatform;
 import parley.frontend.loop.Congestion;
 import parley.frontend.presence.LocalPresence;
@@ -183,6 +184,7 @@ class AwkwardEventsTest {
             new ManualPlatform(),
             new Connections(Runnable::run, new LocalPresence()),
             new Congestion(() -> 0),
+            IdleMeter.create(),
             List.of(service.bindService()),
             List.of(),
             null,

@@ -7,6 +7,7 @@ import io.grpc.Status;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 import parley.client.FrontendProxy;
+import parley.proto.store.HostEvent;
 import picocli.CommandLine;
 
 /** People, monitors and scripts learn how each host is. */
@@ -51,6 +52,17 @@ class StatusCommandTest extends ClusterCommandTest {
         .containsPattern("1 +" + first + " +primary")
         .contains("Host 1 became primary");
     CommandRun.of("status", "--conf", folder.resolve("none").toString()).assertSays(1, "none");
+  }
+
+  @Test
+  void historyIsOneLineForEachEventOrAnObject() {
+    store.remember(3, HostEvent.Kind.RESTART, "It \u001b[1mended.", 86_400_000);
+    assertThat(run("status --history").out())
+        .containsPattern("^1970-01-0\\d \\d\\d:\\d\\d:00\\.0  host 3   It .*ended\\.")
+        .doesNotContain("\u001b");
+    assertThat(run("status --history --json").out())
+        .startsWith(
+            "{\"events\":[{\"time\":\"1970-01-02T00:00:00Z\",\"host\":3,\"kind\":\"restart\"");
   }
 
   @Test

@@ -147,3 +147,24 @@ tests:
           - exp_labels: {severity: warning, instance: overdue}
             exp_annotations:
               summary: "The certificate of overdue expires in 1d 0h 0m 0s. Then browsers and apps refuse it: renew it."
+
+  - name: slow and failed calls wake somebody if they last, but not for one failover
+    interval: 15s
+    input_series:
+      - {series: 'parley_slow_calls_total{instance="a", cause="commit"}', values: '0+5x80'}
+      - {series: 'parley_slow_calls_total{instance="b", cause="primary"}', values: '0x10 900x70'}
+      - {series: 'parley_call_seconds_count{instance="a", outcome="failed"}', values: '0+5x80'}
+      - {series: 'parley_call_seconds_count{instance="b", outcome="refused"}', values: '0+5x80'}
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: ParleySlowCalls
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, cause: commit}
+            exp_annotations:
+              summary: "Calls at a are slow, and the cause is commit. `parley status --history` says more."
+      - eval_time: 14m
+        alertname: ParleyCallsFail
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a cannot answer calls. `parley status` says why."

@@ -122,6 +122,23 @@ public final class ClusterProbe implements AutoCloseable {
             .orElse(""));
   }
 
+  /**
+   * Returns what the hosts remember: changes of the primary, restarts and periods of slow calls. It
+   * is the answer of the frontend that has reached the most hosts.
+   *
+   * @param authorization returns the header of this name for a frontend; empty for none
+   * @return empty if no frontend tells the caller. A closed community tells only its members and
+   *     operators
+   */
+  public Optional<Cluster.History> history(
+      Duration within, Function<ServerAddress, String> authorization) {
+    GetClusterRequest request = GetClusterRequest.newBuilder().setWithHistory(true).build();
+    return askAll(within, authorization, stub -> stub.getCluster(request)).values().stream()
+        .filter(answer -> answer.status().isOk() && answer.message().hasHistory())
+        .map(answer -> answer.message().getHistory())
+        .min(Comparator.comparingInt(Cluster.History::getSilentHostsCount));
+  }
+
   private static ClusterStatus.Restore restore(Cluster.Restore restore) {
     return new ClusterStatus.Restore(
         restore.hasRestoredTime()

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.ClusterConfig;
@@ -13,10 +14,12 @@ import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
 import parley.common.host.FormatLimit;
+import parley.common.host.HostHistory;
 import parley.common.host.JoinProgress;
 import parley.common.host.KeyMode;
 import parley.common.tls.ClusterKey;
 import parley.coordinator.tls.HostCredentials;
+import parley.proto.store.HostEvent;
 
 /**
  * The common part of the three processes of a host: arguments, configuration, the liveness port,
@@ -58,6 +61,7 @@ public final class HostProcess implements Closeable {
   private final Installation installation;
   private final LivenessServer liveness;
   private final OutputFile output;
+  private final HostHistory history;
   private Supervisor supervisor;
   private boolean hasReadKey;
   private Optional<HostCredentials> credentials = Optional.empty();
@@ -84,6 +88,13 @@ public final class HostProcess implements Closeable {
     this.installation = installation;
     RoleFiles files = RoleFiles.of(arguments.folder(), kind);
     output = new OutputFile(files.out());
+    history =
+        new HistoryFiles(
+            arguments.folder(),
+            kind,
+            HistoryFiles.Moment::now,
+            Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().name("history").daemon().factory()));
     liveness = LivenessServer.open(files.info(), new Answers(), output::keepSmall);
   }
 
@@ -170,6 +181,11 @@ public final class HostProcess implements Closeable {
     return arguments.folder();
   }
 
+  /** Returns the history of this host, to which this process may add. */
+  public HostHistory history() {
+    return history;
+  }
+
   Installation installation() {
     return installation;
   }
@@ -207,7 +223,14 @@ public final class HostProcess implements Closeable {
     if (supervisor != null) {
       throw new IllegalStateException("the " + kind.label() + " supervises already");
     }
-    supervisor = new Supervisor(kind, arguments, config.settings(), installation, deaths);
+    supervisor = new Supervisor(kind, arguments, config.settings(), installation, deaths, history);
+    if (kind == ProcessKind.COORDINATOR) {
+      history.put(
+          HostEvent.Kind.RESTART,
+          ProcessTable.bootId(),
+          ProcessTable.uptimeMillis(),
+          "The machine started.");
+    }
   }
 
   /** Makes the liveness port answer only while this process's own loop turns. */

@@ -5,6 +5,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import parley.common.config.ProcessKind;
 
@@ -34,13 +35,17 @@ record OutputFile(Path path) {
    * @param pid the process; 0 for the last one
    */
   String whyEnded(ProcessKind kind, long pid) {
+    return lastWords(kind, pid).orElseGet(this::whySilent);
+  }
+
+  /** Does the same only if the process has printed a reason. */
+  Optional<String> lastWords(ProcessKind kind, long pid) {
     Pattern reason = Pattern.compile("^(%s: |%s).*".formatted(kind.label(), JVM_WORDS));
     return printedBy(pid)
         .lines()
         .filter(reason.asPredicate())
         .reduce((earlier, later) -> later)
-        .map(words -> "Its last words: " + words + (words.endsWith(".") ? "" : "."))
-        .orElseGet(this::whySilent);
+        .map(words -> "Its last words: " + words + (words.endsWith(".") ? "" : "."));
   }
 
   private String printedBy(long pid) {

@@ -14,7 +14,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import parley.common.Backoff;
 import parley.common.config.ProcessKind;
+import parley.common.host.HostHistory;
 import parley.coordinator.supervision.Launcher.LaunchResult;
+import parley.proto.store.HostEvent;
 
 /**
  * Watches one other process of this host, and starts it again if it has died or hangs.
@@ -56,6 +58,7 @@ final class ProcessMonitor {
   private final BooleanSupplier mayHeal;
   private final Launcher launcher;
   private final DeathListener deaths;
+  private final HostHistory history;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread;
 
@@ -85,7 +88,8 @@ final class ProcessMonitor {
       Backoff backoff,
       BooleanSupplier mayHeal,
       Launcher launcher,
-      DeathListener deaths) {
+      DeathListener deaths,
+      HostHistory history) {
     this.kind = kind;
     this.files = files;
     this.monitorTimings = monitorTimings;
@@ -95,6 +99,7 @@ final class ProcessMonitor {
     this.mayHeal = mayHeal;
     this.launcher = launcher;
     this.deaths = deaths;
+    this.history = history;
     thread = new Thread(this::run, "watch-" + kind.label());
     thread.setDaemon(true);
   }
@@ -232,6 +237,8 @@ final class ProcessMonitor {
     if (mayHeal.getAsBoolean()) {
       log.warn("Killing the {} (pid {}) and starting it again.", kind.label(), hung);
       deaths.onDeath(kind);
+      remember(
+          "The %s hung, and was killed and restarted: it %s.".formatted(kind.label(), symptom));
       start(OptionalLong.of(hung));
       deaths.onExit(kind);
       return true;
@@ -257,6 +264,7 @@ final class ProcessMonitor {
               kind.label(),
               ending,
               pause.isZero() ? "" : " Restarting it in " + pause.toMillis() + " ms.");
+      remember(whyStarted());
       pause(pause);
       start(OptionalLong.empty());
     } else {
@@ -292,6 +300,20 @@ final class ProcessMonitor {
     } else if (launchResult instanceof LaunchResult.Failed failed) {
       log.error("The {} could not be started: {}", kind.label(), failed.reason());
     }
+  }
+
+  private void remember(String text) {
+    history.put(HostEvent.Kind.RESTART, kind.label() + "-" + System.nanoTime(), 0, text);
+  }
+
+  /** A process that this monitor has never seen may have ended with its machine. */
+  private String whyStarted() {
+    OutputFile output = new OutputFile(files.out());
+    return pid.isEmpty()
+        ? "The %s did not run, and was started.%s"
+            .formatted(kind.label(), output.lastWords(kind, 0).map(" "::concat).orElse(""))
+        : "The %s ended, and was restarted. %s"
+            .formatted(kind.label(), output.whyEnded(kind, pid.getAsLong()));
   }
 
   private String howItEnded() {

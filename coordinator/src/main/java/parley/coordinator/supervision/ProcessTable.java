@@ -40,6 +40,16 @@ final class ProcessTable {
     }
   }
 
+  /** Returns a word that differs after each start of this machine. */
+  static String bootId() {
+    Path file = PROC.resolve("sys/kernel/random/boot_id");
+    try {
+      return text(file).strip();
+    } catch (IOException e) {
+      throw new IllegalStateException(file + " cannot be read: " + e.getMessage(), e);
+    }
+  }
+
   /** Returns the argument by which the process that holds a lock is recognised. */
   static String mark(Path lock) {
     return "-Dparley.lock=" + lock;

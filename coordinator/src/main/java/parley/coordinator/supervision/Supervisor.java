@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import parley.common.Backoff;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
+import parley.common.host.HostHistory;
 
 /**
  * Decides which process of a host watches which others, so that each one is watched.
@@ -25,6 +26,7 @@ final class Supervisor implements Closeable {
   private final MonitorTimings monitorTimings;
   private final Launcher launcher;
   private final DeathListener deaths;
+  private final HostHistory history;
   private final List<ProcessMonitor> monitors;
 
   /** Begins to watch the processes for which this kind is responsible. */
@@ -33,9 +35,11 @@ final class Supervisor implements Closeable {
       HostArguments arguments,
       Settings settings,
       Installation installation,
-      DeathListener deaths) {
+      DeathListener deaths,
+      HostHistory history) {
     this.arguments = arguments;
     this.deaths = deaths;
+    this.history = history;
     monitorTimings = MonitorTimings.of(settings);
     launcher = new Launcher(installation, arguments, settings, Optional.of(kind));
     monitors = monitors(kind);
@@ -79,6 +83,7 @@ final class Supervisor implements Closeable {
         new Backoff(RESTART_PAUSE_FIRST_MS, monitorTimings.pauseMax().toMillis(), new Random()),
         mayHeal,
         launcher,
-        deaths);
+        deaths,
+        history);
   }
 }

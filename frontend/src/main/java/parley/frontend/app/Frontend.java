@@ -50,6 +50,7 @@ import parley.frontend.pictures.HostPictures;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.preview.PreviewWorker;
 import parley.frontend.replicas.Availability;
+import parley.frontend.replicas.ClusterHistory;
 import parley.frontend.replicas.ClusterWatch;
 import parley.frontend.replicas.OtherHosts;
 import parley.frontend.replicas.OwnHost;
@@ -58,6 +59,8 @@ import parley.frontend.replicas.PostReferences;
 import parley.frontend.replicas.ReadIndex;
 import parley.frontend.replicas.ReplicaReader;
 import parley.frontend.replicas.Replicas;
+import parley.frontend.timing.CallMeter;
+import parley.frontend.timing.SlowCalls;
 import parley.frontend.v1.ClusterMethods;
 import parley.frontend.v1.ParleyService;
 import parley.frontend.v1.community.RestoreWorker;
@@ -99,6 +102,7 @@ public final class Frontend implements AutoCloseable {
   private final FrontendServices services;
   private final Integrations integrations;
   private final ClusterWatch cluster;
+  private final ClusterHistory history;
   private final ParleyService parley;
   private final GrpcServices grpc;
   private final Optional<Web> web;
@@ -220,12 +224,13 @@ public final class Frontend implements AutoCloseable {
     serviceSockets =
         new ServiceSockets(settings.service().address(), tls.ports(), loop, environment.replicas());
     Availability availability = newAvailability(voters);
-    services = newServices(operatorKey);
+    services = newServices(operatorKey, newMeter(ownHost));
     integrations =
         Integrations.create(
             environment, settings, loop, services, links.replicas(), stores.values());
     cluster =
         new ClusterWatch(loop, links.replicas(), links.timeline()::posts, ownHost, this::warning);
+    history = new ClusterHistory(loop, links.replicas(), cluster, ownHost.history());
     Media media = newMedia(files);
 
     parley = newParleyService(media);
@@ -243,6 +248,7 @@ public final class Frontend implements AutoCloseable {
 
     links.start(loop);
     cluster.start();
+    history.start();
     startBackgroundWork(media);
     startTimers(availability);
   }
@@ -260,7 +266,14 @@ public final class Frontend implements AutoCloseable {
     return availability;
   }
 
-  private FrontendServices newServices(String operatorKey) {
+  private CallMeter newMeter(OwnHost ownHost) {
+    SlowCalls slowCalls =
+        new SlowCalls(loop, settings.callSlowMs(), links.replicas()::slowDisks, ownHost.history());
+    slowCalls.watchPauses();
+    return new CallMeter(loop, links.primary()::absentNanos, slowCalls);
+  }
+
+  private FrontendServices newServices(String operatorKey, CallMeter meter) {
     Replicas replicas = links.replicas();
     AppliedTimeline timeline = links.timeline();
     ReadIndex reads = links.reads();
@@ -318,6 +331,7 @@ public final class Frontend implements AutoCloseable {
         openCalls,
         fairRateLimit,
         new Congestion(environment.platform()::nanoTime),
+        meter,
         settings.historyPosts());
   }
 
@@ -346,7 +360,14 @@ public final class Frontend implements AutoCloseable {
         loop,
         services,
         new ClusterMethods(
-            loop, cluster, services.access(), host, addresses, pages(), serviceSockets::notice),
+            loop,
+            cluster,
+            history,
+            services.access(),
+            host,
+            addresses,
+            pages(),
+            serviceSockets::notice),
         new PictureUploads(
             loop,
             services,
@@ -377,6 +398,7 @@ public final class Frontend implements AutoCloseable {
             environment.platform(),
             connections,
             services.congestion(),
+            services.meter(),
             inProcess,
             new TreeSet<>(pages().values()),
             new LoggedPictures(loop, services, media.pictures()),
@@ -388,6 +410,7 @@ public final class Frontend implements AutoCloseable {
             loop,
             cluster,
             services.access(),
+            services.meter(),
             clients,
             links.presence(),
             links.producer(),

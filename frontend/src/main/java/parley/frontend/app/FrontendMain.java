@@ -182,6 +182,7 @@ public final class FrontendMain {
           tls,
           new HostView(
               process.folder(),
+              process.history(),
               new InetSocketAddress(host.address(), process.config().zooKeeperClientPort()),
               HostView.PATIENCE),
           new ProcessListener(process));

@@ -23,6 +23,7 @@ import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.ClusterWatch;
 import parley.frontend.replicas.CommandProducer;
 import parley.frontend.replicas.OwnHost;
+import parley.frontend.timing.CallMeter;
 import parley.frontend.web.Response;
 import parley.frontend.web.Router;
 import parley.proto.store.StatusReply;
@@ -31,8 +32,7 @@ import parley.proto.store.StatusReply;
  * Answers {@code /metrics} for Prometheus with the state of all processes of this host.
  *
  * <p>The numbers are those of GetCluster and {@code parley status}. {@code
- * design/operators/monitoring.md} explains each name. A counter is a plain field of the loop, so
- * counting costs next to nothing.
+ * design/operators/monitoring.md} explains each name.
  *
  * <p>A number that is unknown at the moment is left out. A 0 in its place would look like a change,
  * and would restart a counter. In a closed community, other machines get no number that tells how
@@ -42,6 +42,7 @@ record HostMetrics(
     FrontendLoop loop,
     ClusterWatch cluster,
     AccessControl access,
+    CallMeter calls,
     ClientMemory clients,
     LocalPresence presence,
     CommandProducer producer,
@@ -51,15 +52,21 @@ record HostMetrics(
 
   private static final double MS_PER_SECOND = 1_000;
 
-  /** Matches the lines with numbers about members. No alert needs them. */
+  /** Matches the lines with numbers about members. No alert needs them: only failed calls. */
   private static final Pattern ABOUT_MEMBERS =
       Pattern.compile(
           "^(?:# \\w+ )?parley_(?:users|sessions|clients|pictures|picture_bytes|deliveries_\\w+"
-              + "|mails_\\w+|posts_\\w+|batch_\\w+)\\b.*\n",
+              + "|mails_\\w+|posts_\\w+|batch_\\w+"
+              + "|call_seconds_\\w+(?!.*outcome=\"failed\"))\\b.*\n",
           Pattern.MULTILINE);
 
   void addTo(Router router) {
-    router.add("GET /metrics", request -> answer(request.isLocal()));
+    router.add(
+        "GET /metrics",
+        request -> {
+          request.timer().excuse();
+          return answer(request.isLocal());
+        });
   }
 
   private CompletionStage<Response> answer(boolean isLocal) {
@@ -133,6 +140,7 @@ record HostMetrics(
     metrics.gauge("mails_queued", "Waiting mails, without notifications.", mails.queued());
     metrics.gauge(
         "mail_outage", "1 while the mail server takes no mail.", mail.problem().isEmpty() ? 0 : 1);
+    calls.metrics().forEach(metrics.all::metricSnapshot);
     return metrics.text();
   }
 

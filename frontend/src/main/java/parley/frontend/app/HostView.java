@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
 import parley.common.config.RepairNotes;
+import parley.common.host.HostHistory;
 import parley.common.host.JoinProgress;
 import parley.coordinator.supervision.ProcessState;
 import parley.coordinator.zookeeper.PeerProbe;
@@ -44,6 +45,7 @@ final class HostView implements OwnHost {
   private static final int SCARCE_PERCENT = 5;
 
   private final HostFolder folder;
+  private final HostHistory history;
   private final RepairNotes notes;
   private final InetSocketAddress peer;
   private final Duration patience;
@@ -62,11 +64,17 @@ final class HostView implements OwnHost {
   /**
    * @param peer the address at which the host's ZooKeeper serves clients
    */
-  HostView(HostFolder folder, InetSocketAddress peer, Duration patience) {
+  HostView(HostFolder folder, HostHistory history, InetSocketAddress peer, Duration patience) {
+    this.history = history;
     this.folder = folder;
     this.peer = peer;
     this.patience = patience;
     notes = new RepairNotes(folder.timeline());
+  }
+
+  @Override
+  public HostHistory history() {
+    return history;
   }
 
   @Override

@@ -14,6 +14,7 @@ import parley.frontend.replicas.Query;
 import parley.frontend.replicas.ReadIndex;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaReader;
+import parley.frontend.timing.CallMeter;
 import parley.log.CommunitySettings;
 import parley.proto.v1.ErrorReason;
 
@@ -40,6 +41,7 @@ public record FrontendServices(
     OpenCalls openCalls,
     FairRateLimit fairRateLimit,
     Congestion congestion,
+    CallMeter meter,
     int historyPosts) {
 
   /** The error for a new user or follow when there is no memory for it. */

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.error.Requester;
+import parley.frontend.timing.Wait;
 import parley.log.Standing;
 import parley.log.TokenDigest;
 import parley.log.TokenRights;
@@ -151,7 +152,8 @@ public final class Gate implements AccessListener {
    */
   void admit(Credentials credentials, Door door, Object request, Entrant call) {
     if (!isReady() && door.turn() != Turn.BESIDE_OTHERS) {
-      early.put(call, () -> admit(credentials, door, request, call));
+      early.put(
+          call, call.timer().during(Wait.PRIMARY, () -> admit(credentials, door, request, call)));
       return;
     }
     Audience audience = door.audience().apply(request);

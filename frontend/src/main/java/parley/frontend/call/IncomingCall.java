@@ -1,9 +1,15 @@
 package parley.frontend.call;
 
 import com.google.common.base.Strings;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
+import io.grpc.Status;
 import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.timing.CallOutcome;
+import parley.frontend.timing.CallTimer;
+import parley.frontend.timing.Wait;
 
 /** Keeps what unary calls and streams alike know of their client and their method. */
 public abstract class IncomingCall<Q, R> extends ServerCall.Listener<Q>
@@ -19,6 +25,9 @@ public abstract class IncomingCall<Q, R> extends ServerCall.Listener<Q>
   private final long startedNanos;
   private final String address;
 
+  /** The call's own timer, or that of its HTTP request. */
+  private final CallTimer timer;
+
   IncomingCall(
       ServerCall<Q, R> call,
       FrontendLoop loop,
@@ -32,6 +41,40 @@ public abstract class IncomingCall<Q, R> extends ServerCall.Listener<Q>
     this.unreadable = unreadable;
     this.startedNanos = loop.nanoTime();
     this.address = Connections.address(call);
+    MethodDescriptor<Q, R> method = call.getMethodDescriptor();
+    CallTimer ofRequest = call.getAttributes().get(CallTimer.KEY);
+    timer =
+        ofRequest != null
+            ? ofRequest
+            : services
+                .meter()
+                .start(api(), method.getBareMethodName(), method.getType() != MethodType.UNARY);
+  }
+
+  final CallTimer.Api api() {
+    if (call.getAttributes().get(CallTimer.KEY) != null) {
+      return CallTimer.Api.HTTP;
+    }
+    return call.getMethodDescriptor().getFullMethodName().startsWith("hw2.")
+        ? CallTimer.Api.HW2
+        : CallTimer.Api.GRPC;
+  }
+
+  @Override
+  public CallTimer timer() {
+    return timer;
+  }
+
+  /** Counts the call, unless it is a part of an HTTP request, which is counted as a whole. */
+  final void count(Status status) {
+    if (api() != CallTimer.Api.HTTP) {
+      timer.finish(CallOutcome.of(status));
+    }
+  }
+
+  /** Runs a step after a wait that the rate limit demands. */
+  final void afterLimit(long waitMs, Runnable step) {
+    after(waitMs, timer().during(Wait.RATE_LIMIT, step));
   }
 
   /** Runs a step of this call after at least this time. */

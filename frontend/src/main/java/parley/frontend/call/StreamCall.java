@@ -3,6 +3,9 @@ package parley.frontend.call;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,6 +14,9 @@ import java.util.function.Function;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.Reader;
+import parley.frontend.timing.CallOutcome;
+import parley.frontend.timing.CallTimer;
+import parley.frontend.timing.Wait;
 
 /**
  * Takes a stream's events from gRPC's threads to the loop, many at a time, and its messages back.
@@ -57,6 +63,15 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
   private Gate.Pass pass;
 
   private long held;
+
+  /** Whether the opening has been counted. */
+  private boolean isCounted;
+
+  /** The timers of the posts without a result, oldest first. */
+  private final Deque<CallTimer> posts = new ArrayDeque<>(0);
+
+  /** The method under which posts are counted; null before the first one. */
+  private String postMethod;
 
   /** Whether the client must wait before it may send further posts. */
   private boolean pausing;
@@ -145,6 +160,11 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
           }
 
           @Override
+          public CallTimer timer() {
+            return StreamCall.this.timer();
+          }
+
+          @Override
           public void onAdmitted(Gate.Pass given) {
             pass = given;
             awaitTurn(given.principal(), () -> open(opener));
@@ -181,10 +201,10 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
             .fairRateLimit()
             .takeCall(FairRateLimit.client(principal, connection()), address(), Turn.SOON);
     if (waitMs > FairRateLimit.CALL_WAIT_MS) {
-      after(waitMs, () -> awaitTurn(principal, then));
+      afterLimit(waitMs, () -> awaitTurn(principal, then));
     } else if (waitMs > 0) {
       // The call is counted already. Asking again would put it at the end of the queue.
-      after(
+      afterLimit(
           waitMs,
           () -> {
             if (isPending()) {
@@ -286,6 +306,38 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
         });
   }
 
+  /** Begins to time a post, which counts as a call of its own. */
+  public void onPostTaken() {
+    countOpening(Status.OK);
+    if (postMethod == null) {
+      postMethod = call.getMethodDescriptor().getBareMethodName() + "/post";
+    }
+    CallTimer post = services.meter().start(api(), postMethod, false);
+    post.begin(Wait.COMMIT);
+    posts.add(post);
+  }
+
+  /** Counts the oldest post that was {@linkplain #onPostTaken taken}. */
+  public void onPostDecided(CommandResult result) {
+    if (!posts.isEmpty()) {
+      posts.remove().finish(result.succeeded() ? CallOutcome.OK : CallOutcome.REFUSED);
+    }
+  }
+
+  /** A stream counts as a call until its first answer, its first post or its end. */
+  private void countOpening(Status status) {
+    if (!isCounted) {
+      isCounted = true;
+      count(status);
+    }
+  }
+
+  /** Returns the opening's timer, and later that of the post behind which the others wait. */
+  @Override
+  public CallTimer timer() {
+    return isCounted ? Objects.requireNonNullElse(posts.peek(), CallTimer.NONE) : super.timer();
+  }
+
   /** Returns whether the client has sent everything, and the stream is still open. */
   public boolean isHalfClosed() {
     return state == State.HALF_CLOSED;
@@ -309,6 +361,7 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
   /** Sends a message. */
   public void send(R message) {
     if (state != State.CLOSED) {
+      countOpening(Status.OK);
       call.sendMessage(message);
     }
   }
@@ -329,6 +382,10 @@ public final class StreamCall<Q, R> extends IncomingCall<Q, R> {
     if (state != State.CLOSED) {
       hold(-held);
       become(State.CLOSED);
+      countOpening(status);
+      while (!posts.isEmpty()) {
+        posts.remove().finish(CallOutcome.of(status));
+      }
       if (pass != null) {
         pass.leave();
       }

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommandLane;
+import parley.frontend.timing.CallTimer;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -252,6 +253,11 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
     }
 
     @Override
+    public CallTimer timer() {
+      return UnaryCall.this.timer();
+    }
+
+    @Override
     public void onAdmitted(Gate.Pass given) {
       Q admitted = taken;
       taken = null;
@@ -292,7 +298,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
     if (waitMs == 0) {
       answer.run();
     } else if (waitMs <= FairRateLimit.CALL_WAIT_MS) {
-      after(
+      afterLimit(
           waitMs,
           () -> {
             if (!done) {
@@ -300,15 +306,16 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
             }
           });
     } else if (door.turn() == Turn.IN_THE_END) {
-      after(waitMs, () -> answerInTurn(answer));
+      afterLimit(waitMs, () -> answerInTurn(answer));
     } else {
       ApiError refusal = services.fairRateLimit().callRefusal(waitMs);
-      after(FairRateLimit.CALL_WAIT_MS, () -> fail(refusal));
+      afterLimit(FairRateLimit.CALL_WAIT_MS, () -> fail(refusal));
     }
   }
 
   private void leave() {
     if (finish()) {
+      count(Status.CANCELLED);
       takeBack.run();
       onGone.run();
     }
@@ -328,6 +335,7 @@ public final class UnaryCall<Q, R> extends IncomingCall<Q, R> implements Pending
   }
 
   private void close(Status status) {
+    count(status);
     call.close(status, ApiError.trailers(status));
   }
 }

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import parley.frontend.timing.CallTimer;
 
 /**
  * A call or a background job that waits for callbacks, and fails alone if one of them throws.
@@ -23,6 +24,11 @@ public interface Requester {
 
   /** Ends it with an error, and releases all that it holds. Does nothing if it has ended. */
   void abort(Status why);
+
+  /** Returns the timer that learns what it waits for. */
+  default CallTimer timer() {
+    return CallTimer.NONE;
+  }
 
   /** Runs a step on its behalf, even after its end. */
   default void guard(Runnable step) {
@@ -54,8 +60,18 @@ public interface Requester {
 
   /** Returns a requester that waits while the condition holds, and until it is aborted. */
   static Requester of(BooleanSupplier isWanted, Consumer<Status> onAborted) {
+    return of(isWanted, onAborted, CallTimer.NONE);
+  }
+
+  /** Does the same for a part of a call, whose waits count as those of the call. */
+  static Requester of(BooleanSupplier isWanted, Consumer<Status> onAborted, CallTimer timer) {
     return new Requester() {
       private boolean isAborted;
+
+      @Override
+      public CallTimer timer() {
+        return timer;
+      }
 
       @Override
       public boolean isPending() {

@@ -21,6 +21,8 @@ import parley.frontend.replicas.LoggedPost;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Reader;
+import parley.frontend.timing.CallTimer;
+import parley.frontend.timing.Wait;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.proto.hw2.Message;
@@ -198,6 +200,11 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
   }
 
   @Override
+  public CallTimer timer() {
+    return client.timer();
+  }
+
+  @Override
   public boolean isPending() {
     return state != State.CLOSED;
   }
@@ -219,10 +226,14 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
     presence =
         services
             .presence()
-            .enterChat(client.connection(), name, counted -> guard(() -> onOnline(counted)));
+            .enterChat(
+                client.connection(),
+                name,
+                timer().during(Wait.PRIMARY, counted -> guard(() -> onOnline(counted))));
   }
 
   private void onResult(CommandResult result) {
+    client.onPostDecided(result);
     services.budget().release((Command.Post) result.command());
     if (result.is(Outcome.INVALID_USER)) {
       onUnknownUser();
@@ -268,6 +279,7 @@ final class Chat implements StreamHandler<Message>, Subscriber, Requester {
             message.hasTimestamp());
     services.budget().take(post);
     services.fairRateLimit().takePost(name, client.address());
+    client.onPostTaken();
     posts.add(post);
   }
 

@@ -156,7 +156,8 @@ final class JournaledPosts {
               why -> {
                 owner.abort(why);
                 onDefaults(UNLISTED);
-              });
+              },
+              owner.timer());
       Reader reader = caller.reader(() -> posts.abort(caller.refusal(author)));
       Runnable read =
           () -> services.ask(reader, postDefaults.apply(author), posts, this::onDefaults);

@@ -185,7 +185,8 @@ final class ListMethod {
         why -> {
           question.call.abort(why);
           onAnswered();
-        });
+        },
+        question.call.timer());
   }
 
   private void onAnswered() {

@@ -11,6 +11,7 @@ import parley.frontend.call.Write;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.presence.UserPresence;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.timing.Wait;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.proto.hw2.Reply;
@@ -72,6 +73,7 @@ final class UnaryMethods {
   }
 
   private void claim(UnaryCall<?, Reply> call, String name, Consumer<UserPresence> then) {
+    call.timer().begin(Wait.PRIMARY);
     LocalPresence.PendingLogin pending =
         services
             .presence()
@@ -79,6 +81,7 @@ final class UnaryMethods {
                 call.connection(),
                 name,
                 presence -> {
+                  call.timer().end(Wait.PRIMARY);
                   if (presence == null) {
                     call.reply(reply(Replies.LOGIN_REFUSED));
                   } else if (call.isPending()) {

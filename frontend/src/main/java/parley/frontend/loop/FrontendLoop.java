@@ -46,6 +46,9 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   /** Just above the period of the timers that look for silent replicas. */
   private static final long STALL_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
+  /** Timers are this late on any busy machine. */
+  private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
+
   private final Platform platform;
   private final RandomGenerator random;
   private final int capacity;
@@ -67,6 +70,7 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   /** The timer for which the next wake-up is set. */
   private Timer awaited;
 
+  private volatile long pastPausesNanos;
   private volatile boolean closed;
 
   /**
@@ -107,6 +111,21 @@ public final class FrontendLoop implements Executor, AutoCloseable {
 
   private long responsiveNanos(long now) {
     return responsiveNanosAtRound + Math.min(now - roundNanos, STALL_NANOS_MAX);
+  }
+
+  /**
+   * Returns the sum of the times in which a timer was overdue, because the JVM was collecting
+   * garbage, stopped or short of CPU time. A pause counts from its first timer on.
+   */
+  public long pausesNanos(long now) {
+    Timer next = timers.peek();
+    long late = next == null ? 0 : now - next.due;
+    return pastPausesNanos + (late < PAUSE_NANOS_MIN ? 0 : late);
+  }
+
+  /** Does the same without a pause whose timers have yet to run. Any thread may call. */
+  public long pastPausesNanos() {
+    return pastPausesNanos;
   }
 
   /** Returns the loop's generator for jitter. */
@@ -253,6 +272,7 @@ public final class FrontendLoop implements Executor, AutoCloseable {
 
   private void runTimers() {
     long now = nanoTime();
+    pastPausesNanos = pausesNanos(now);
     for (Timer next = timers.peek(); next != null && next.due - now <= 0; next = timers.peek()) {
       timers.poll().task.run();
     }

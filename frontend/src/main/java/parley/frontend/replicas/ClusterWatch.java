@@ -197,8 +197,7 @@ public final class ClusterWatch {
     askReplica(ownHost(), StatusRequest.newBuilder().setFrontendProblem(problem), reply -> {});
   }
 
-  private void askReplica(
-      int host, StatusRequest.Builder request, Consumer<Optional<StatusReply>> asker) {
+  void askReplica(int host, StatusRequest.Builder request, Consumer<Optional<StatusReply>> asker) {
     StoreGrpc.newStub(replicas.channel(host))
         .withDeadlineAfter(ANSWER_MS, TimeUnit.MILLISECONDS)
         .status(request.build(), LoopCall.unary(loop, (reply, status) -> asker.accept(reply)));

@@ -11,6 +11,8 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import parley.frontend.error.Requester;
+import parley.frontend.timing.CallTimer;
+import parley.frontend.timing.Wait;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.Outcome;
@@ -50,6 +52,10 @@ public final class CommandLane {
   private boolean isPaused;
 
   private Requester owner = Requester.essential();
+
+  /** The timer that waits for the unanswered commands. */
+  private CallTimer committing = CallTimer.NONE;
+
   private LongConsumer sequences = sequence -> {};
 
   /** Says what the log learns about the caller behind a lane. */
@@ -158,7 +164,7 @@ public final class CommandLane {
    */
   public int withdraw() {
     int withdrawn = ready.size() + held.size();
-    unanswered -= ready.size();
+    addUnanswered(-ready.size());
     ready.clear();
     held.clear();
     refusal = null;
@@ -185,8 +191,18 @@ public final class CommandLane {
     return isAbandoned && firstSequence == lastSubmission;
   }
 
+  private void addUnanswered(int commands) {
+    if (unanswered == 0 && commands > 0) {
+      committing = owner.timer();
+      committing.begin(Wait.COMMIT);
+    } else if (unanswered > 0 && unanswered + commands == 0) {
+      committing.end(Wait.COMMIT);
+    }
+    unanswered += commands;
+  }
+
   private void makeReady(Command command) {
-    unanswered++;
+    addUnanswered(1);
     ready.add(command);
     if (ready.size() == atOnce) {
       producer.onReady(this);
@@ -197,7 +213,7 @@ public final class CommandLane {
     // The lookup may outlast the owner, because the posts of a broken stream are still committed.
     references.find(
         held.stream().limit(PostReferences.POSTS_MAX).toList(),
-        Requester.of(() -> !held.isEmpty(), this::onLookupFailed),
+        Requester.of(() -> !held.isEmpty(), this::onLookupFailed, owner.timer()),
         found -> {
           for (Command command : found.commands()) {
             held.poll();
@@ -250,7 +266,7 @@ public final class CommandLane {
 
   /** Passes an outcome on to the listener: see {@link OutcomeListener#onOutcome}. */
   void onOutcome(Command command, Outcome outcome, long index) {
-    unanswered--;
+    addUnanswered(-1);
     owner.guard(() -> listener.onOutcome(command, new Verdict.Decided(outcome), index));
     maybeRefuse();
   }

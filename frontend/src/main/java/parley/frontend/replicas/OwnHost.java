@@ -3,6 +3,7 @@ package parley.frontend.replicas;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import parley.common.host.HostHistory;
 import parley.common.host.JoinProgress;
 
 /**
@@ -15,6 +16,11 @@ public interface OwnHost {
 
   /** Reads the state, and answers on any thread: within about a second, or ten if a disk hangs. */
   void look(Consumer<View> answer);
+
+  /** Returns what the host remembers of its past. */
+  default HostHistory history() {
+    return HostHistory.NONE;
+  }
 
   /**
    * The state of the host at one moment.

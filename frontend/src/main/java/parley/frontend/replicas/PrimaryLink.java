@@ -74,6 +74,11 @@ public final class PrimaryLink {
 
   private long closedNanos;
 
+  // For absentNanos: the past absences, the last word of a serving primary, and a break since then.
+  private long pastAbsencesNanos;
+  private long servedNanos;
+  private boolean isInterrupted = true;
+
   /**
    * @param producerId drawn at random when this process started; never 0
    * @param silentMs a stream without a message for this time is broken
@@ -106,6 +111,7 @@ public final class PrimaryLink {
   public void start() {
     nextAttemptNanos = loop.nanoTime();
     closedNanos = loop.responsiveNanos();
+    servedNanos = closedNanos;
     replicas.onStatus(this::onStatus);
     loop.every(TICK_MS, this::tick);
   }
@@ -118,6 +124,19 @@ public final class PrimaryLink {
   /** Returns how long the stream has been broken, or 0 if it is open. */
   public long brokenMs() {
     return isOpen() ? 0 : TimeUnit.NANOSECONDS.toMillis(loop.responsiveNanos() - closedNanos);
+  }
+
+  /**
+   * Returns the sum of the times without a primary that answers. A silence counts as a whole once a
+   * heartbeat is clearly overdue.
+   */
+  public long absentNanos() {
+    return absentNanos(loop.responsiveNanos());
+  }
+
+  private long absentNanos(long now) {
+    long silence = now - servedNanos;
+    return pastAbsencesNanos + (isInterrupted || silence > silentNanos / 2 ? silence : 0);
   }
 
   /**
@@ -234,6 +253,7 @@ public final class PrimaryLink {
       presence.onPrimaryLost();
     }
     connectStream = null;
+    isInterrupted = true;
     failures++;
     long pauseMs = backoff.afterMs(failures);
     nextAttemptNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
@@ -335,6 +355,13 @@ public final class PrimaryLink {
     void onMessage(PrimaryMessage message) {
       heardNanos = loop.responsiveNanos();
       failures = 0;
+      // A standby sends its status, too, before it ends the stream.
+      boolean serves = !message.hasStatus() || message.getStatus().getServing();
+      if (serves && inUse) {
+        pastAbsencesNanos = absentNanos(heardNanos);
+        servedNanos = heardNanos;
+        isInterrupted = false;
+      }
       switch (message.getKindCase()) {
         case STATUS -> onStatus(message.getStatus().getEpoch());
         case REGISTERED -> onRegistered(message.getRegistered());
@@ -352,8 +379,6 @@ public final class PrimaryLink {
         }
         case KIND_NOT_SET -> LOG.debug("a message of an unknown kind from the primary is ignored");
       }
-      // A standby sends its status, too, before it ends the stream.
-      boolean serves = !message.hasStatus() || message.getStatus().getServing();
       if (!heard && inUse && connectStream == this && serves) {
         heard = true;
         LOG.info("Connected to the primary of epoch {} through host {}.", epoch, host);

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.error.Requester;
+import parley.frontend.timing.CallTimer;
+import parley.frontend.timing.Wait;
 
 /**
  * Makes reads of this frontend's own timeline linearizable (R14). It asks the primary for an index,
@@ -42,7 +44,7 @@ public final class ReadIndex {
   private Object pause;
 
   /** A read that waits for an up-to-date timeline. */
-  private record Read(Requester requester, Runnable then) {
+  private record Read(Requester requester, CallTimer timer, Runnable then) {
     boolean isAbandoned() {
       return !requester.isPending();
     }
@@ -63,7 +65,9 @@ public final class ReadIndex {
    * somebody still waits.
    */
   public void whenCurrent(Requester requester, Runnable then) {
-    waiting.add(new Read(requester, then));
+    Read read = new Read(requester, requester.timer(), then);
+    read.timer.begin(Wait.READ_CONFIRMATION);
+    waiting.add(read);
     maybeAsk();
   }
 
@@ -113,11 +117,16 @@ public final class ReadIndex {
     List<Read> round = asked;
     asked = new ArrayList<>();
     confirmed.add(round);
+    for (Read read : round) {
+      read.timer.end(Wait.READ_CONFIRMATION);
+      read.timer.begin(Wait.REPLICA_LAG);
+    }
     timeline.whenApplied(
         index,
         () -> {
           confirmed.remove(round);
           for (Read read : round) {
+            read.timer.end(Wait.REPLICA_LAG);
             if (!read.isAbandoned()) {
               read.requester.guard(read.then);
             }

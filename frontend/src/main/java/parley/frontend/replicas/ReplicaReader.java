@@ -13,6 +13,7 @@ import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.delivery.Followees;
 import parley.frontend.error.Requester;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.timing.Wait;
 import parley.log.RecordKind;
 import parley.proto.store.ReachRequest;
 import parley.proto.store.StoreGrpc;
@@ -52,17 +53,24 @@ public final class ReplicaReader {
       } else {
         owner.timeline.whenApplied(
             index,
-            () -> {
-              if (requester.isPending()) {
-                requester.guard(then);
-              }
-            });
+            requester
+                .timer()
+                .during(
+                    Wait.REPLICA_LAG,
+                    () -> {
+                      if (requester.isPending()) {
+                        requester.guard(then);
+                      }
+                    }));
       }
     }
 
     <Q extends Message, A> void send(
         MethodDescriptor<Q, A> method, Q request, int weight, Consumer<A> then) {
-      owner.queues.get(QueryLane.of(request)).add(this, method, request, weight, then);
+      owner
+          .queues
+          .get(QueryLane.of(request))
+          .add(this, method, request, weight, requester.timer().during(Wait.REPLICA, then));
     }
   }
 
@@ -130,7 +138,12 @@ public final class ReplicaReader {
             answer.ifPresentOrElse(
                 found ->
                     timeline.whenApplied(
-                        found.index(), () -> requester.guard(() -> onApplied.accept(found))),
+                        found.index(),
+                        requester
+                            .timer()
+                            .during(
+                                Wait.REPLICA_LAG,
+                                () -> requester.guard(() -> onApplied.accept(found)))),
                 unknown));
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import parley.frontend.loop.FrontendLoop;
 import parley.log.EntryCodec;
 import parley.log.NeededFormat;
@@ -221,6 +222,15 @@ public final class Replicas {
    */
   long cluster(int host) {
     return watches.get(host).statusUpdate.getCluster();
+  }
+
+  /** Names the hosts that report a slow write to their log, for people; empty if none does. */
+  public String slowDisks() {
+    return hosts.stream()
+        .filter(host -> isAlive(host) && watches.get(host).statusUpdate.getSlowWriteMs() > 0)
+        .sorted()
+        .map(host -> "host " + host)
+        .collect(Collectors.joining(" and "));
   }
 
   /** Returns whether some replica has no memory for further users and follows. */

@@ -3,6 +3,7 @@ package parley.frontend.v1;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import parley.common.host.JoinProgress;
@@ -10,6 +11,7 @@ import parley.frontend.call.AccessControl;
 import parley.frontend.call.Audience;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.replicas.ClusterHistory;
 import parley.frontend.replicas.ClusterWatch;
 import parley.frontend.v1.community.RestoreWorker;
 import parley.frontend.v1.pages.PostMapping;
@@ -33,6 +35,7 @@ import parley.proto.v1.ParleyGrpc;
 public record ClusterMethods(
     FrontendLoop loop,
     ClusterWatch watch,
+    ClusterHistory history,
     AccessControl access,
     int ownHost,
     Map<Integer, String> addresses,
@@ -53,10 +56,20 @@ public record ClusterMethods(
   private static final long RESTORE_NOTICE_MS = TimeUnit.DAYS.toMillis(7);
 
   void get(UnaryCall<GetClusterRequest, Cluster> call, GetClusterRequest request) {
-    watch.ask(view -> call.guard(() -> answer(call, view)));
+    call.timer().excuse();
+    if (request.getWithHistory()) {
+      history.ask(past -> call.guard(() -> ask(call, Optional.of(past))));
+    } else {
+      ask(call, Optional.empty());
+    }
   }
 
-  private void answer(UnaryCall<?, Cluster> call, ClusterWatch.View view) {
+  private void ask(UnaryCall<?, Cluster> call, Optional<ClusterHistory.Merged> past) {
+    watch.ask(view -> call.guard(() -> answer(call, view, past)));
+  }
+
+  private void answer(
+      UnaryCall<?, Cluster> call, ClusterWatch.View view, Optional<ClusterHistory.Merged> past) {
     // If no replica has ever answered, this frontend knows nothing about members.
     boolean hasNoSecrets =
         !access.knowsSettings() && view.hosts().stream().noneMatch(ClusterWatch.Host::answers);
@@ -64,14 +77,16 @@ public record ClusterMethods(
       // An older view cannot vouch for a write that the caller has just seen acknowledged.
       if (view.askedNanos() - call.startedNanos() < 0
           && view.hosts().stream().anyMatch(host -> hasCopiedAll(host.reply().getBackups()))) {
-        call.after(LOOK_MS, () -> watch.ask(next -> call.guard(() -> answer(call, next))));
+        call.after(LOOK_MS, () -> ask(call, past));
       } else {
-        call.reply(withKeyNotice(call, message(view)));
+        Cluster.Builder cluster = withKeyNotice(call, message(view)).toBuilder();
+        past.map(ClusterMethods::history).ifPresent(cluster::setHistory);
+        call.reply(cluster.build());
       }
     } else if (access.knowsSettings() || loop.nanoTime() - call.startedNanos() > SETTINGS_NANOS) {
       call.reply(withKeyNotice(call, forStrangers(message(view))));
     } else {
-      call.after(LOOK_MS, () -> answer(call, view));
+      call.after(LOOK_MS, () -> answer(call, view, past));
     }
   }
 
@@ -201,6 +216,20 @@ public record ClusterMethods(
         .setCopyOverdue(backups.getCopyOverdue())
         .setNotice(backups.getNotice())
         .build();
+  }
+
+  private static Cluster.History history(ClusterHistory.Merged past) {
+    Cluster.History.Builder message =
+        Cluster.History.newBuilder().addAllSilentHosts(past.silentHosts());
+    for (ClusterHistory.Entry entry : past.entries()) {
+      message
+          .addEventsBuilder()
+          .setKindValue(entry.event().getKindValue())
+          .setTime(PostMapping.time(Math.max(0, entry.event().getTimeMs())))
+          .setText(entry.event().getText())
+          .setHost(entry.host());
+    }
+    return message.build();
   }
 
   private static Cluster.Event event(ClusterWatch.Event event) {

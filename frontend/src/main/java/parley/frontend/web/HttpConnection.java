@@ -41,6 +41,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.call.Arrival;
+import parley.frontend.timing.CallOutcome;
+import parley.frontend.timing.CallTimer;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -148,6 +150,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
   private HttpRequest head;
   private ByteBuf body;
   private Request current;
+  private CallTimer timer;
 
   /** Reads the body of a streamed request; null for any other. */
   private BodyStream bodyStream;
@@ -370,7 +373,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
   private void answer() {
     become(State.ANSWERING);
     boolean isStream = web.isLive(head);
-    HttpCaller caller = web.ownSite().mark(head, peer.caller(head.headers()));
+    timer = web.startTimer(head.uri(), bodyStream != null);
+    HttpCaller caller =
+        web.ownSite().mark(head, peer.caller(head.headers())).with(CallTimer.KEY, timer);
     Optional<Arrival> accepted = takeAccepted();
     HttpCaller client = isStream ? web.forStream(caller, accepted) : caller;
     HttpRequestCalls calls =
@@ -408,6 +413,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
   }
 
   private void send(Response response) {
+    // A malformed request has no timer yet.
+    (timer == null ? web.startTimer("", false) : timer)
+        .finish(CallOutcome.ofHttp(response.status()));
     HttpResponseStatus status = HttpResponseStatus.valueOf(response.status());
     if (response.live() != null
         && response.framing() != Framing.FILE
@@ -524,6 +532,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
       live = null;
     }
     if (current != null) {
+      timer.finish(CallOutcome.CANCELLED);
+      timer = null;
       current.ended().complete(null);
       current = null;
     }

@@ -51,6 +51,7 @@ import parley.frontend.call.Connections;
 import parley.frontend.call.RouteScope;
 import parley.frontend.error.ApiError;
 import parley.frontend.i18n.Language;
+import parley.frontend.timing.CallTimer;
 import parley.log.TokenRights;
 import parley.log.TokenScope;
 import parley.proto.v1.AddPictureRequest.Opening;
@@ -181,6 +182,11 @@ public final class Request {
   /** Returns the connection's thread as a scheduler. */
   ScheduledExecutorService timers() {
     return client.timers();
+  }
+
+  /** Returns the timer of this request. */
+  public CallTimer timer() {
+    return client.attributes().get(CallTimer.KEY);
   }
 
   /** Returns the address under which the client's share is counted. */

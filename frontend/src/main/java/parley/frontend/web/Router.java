@@ -58,18 +58,15 @@ public final class Router {
    * @param streamed bodies are streamed if their content type begins with this; null for none
    */
   private record Route(
-      String method, String[] path, int[] braces, String streamed, Handler handler) {
+      String name, String method, String[] path, int[] braces, String streamed, Handler handler) {
     Route(String method, String[] path, String streamed, Handler handler) {
       this(
+          method + " " + String.join("/", path),
           method,
           path,
           Arrays.stream(path).mapToInt(part -> part.indexOf('{')).toArray(),
           streamed,
           handler);
-    }
-
-    String name() {
-      return method + " " + String.join("/", path);
     }
 
     boolean fits(String[] asked) {
@@ -238,6 +235,7 @@ public final class Router {
     List<Route> matching = matching(path);
     for (Route route : matching) {
       if (route.method.equals(request.method())) {
+        request.timer().setMethod(route.name);
         return route.handler.answer(request.withParts(route.parts(path)));
       }
       others.add(route.method);

@@ -39,6 +39,8 @@ import parley.frontend.loop.Congestion;
 import parley.frontend.loop.Platform;
 import parley.frontend.pictures.PictureSource;
 import parley.frontend.resources.WebSources;
+import parley.frontend.timing.CallMeter;
+import parley.frontend.timing.CallTimer;
 import parley.proto.v1.ErrorReason;
 
 /** Creates the parts of the HTTP interface and connects them. {@code app} opens its ports. */
@@ -111,6 +113,7 @@ public final class Web implements AutoCloseable {
       Pattern.compile("/(?:hooks|oauth|mail/unsubscribe)/.*|/api/v1/apps/?", Pattern.DOTALL);
 
   private final Connections connections;
+  private final CallMeter meter;
   private final InProcessServer services;
   private final WebSettings settings;
   private final StaticFiles files;
@@ -154,6 +157,7 @@ public final class Web implements AutoCloseable {
       Platform platform,
       Connections connections,
       Congestion congestion,
+      CallMeter meter,
       List<ServerServiceDefinition> services,
       Collection<String> hosts,
       PictureSource pictures,
@@ -162,6 +166,7 @@ public final class Web implements AutoCloseable {
       LongSupplier receivedIndex) {
     this.receivedIndex = receivedIndex;
     this.connections = connections;
+    this.meter = meter;
     this.streams = new StreamQueue(this::answer, congestion);
     this.services = new InProcessServer(services, settings.plaintextRule());
     this.settings = settings;
@@ -331,6 +336,17 @@ public final class Web implements AutoCloseable {
 
   boolean hasCrowd() {
     return streams.hasCrowd();
+  }
+
+  /**
+   * Starts to time a request. The router names its method.
+   *
+   * @param isStreamed see {@link #isStreamed}
+   */
+  CallTimer startTimer(String uri, boolean isStreamed) {
+    boolean isOfApps = uri.startsWith("/api/") || uri.startsWith("/oauth/");
+    return meter.start(
+        isOfApps ? CallTimer.Api.MASTODON : CallTimer.Api.HTTP, CallMeter.NO_ROUTE, isStreamed);
   }
 
   Channel parley(HttpRequestCalls calls) {

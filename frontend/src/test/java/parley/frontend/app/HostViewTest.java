@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.HostFolder;
 import parley.common.config.RepairNotes;
+import parley.common.host.HostHistory;
 import parley.frontend.replicas.OwnHost;
 
 /** A host reports on the disk that really holds its timeline, also if that disk hangs. */
@@ -34,7 +35,7 @@ class HostViewTest {
     Files.createSymbolicLink(folder.timeline(), OTHER_DISK.toPath());
     CompletableFuture<OwnHost.View> view = new CompletableFuture<>();
 
-    new HostView(folder, NO_PEER, Duration.ofMinutes(1)).look(view::complete);
+    new HostView(folder, HostHistory.NONE, NO_PEER, Duration.ofMinutes(1)).look(view::complete);
 
     assertThat(view.get(1, TimeUnit.MINUTES).diskFreeBytes())
         .isCloseTo(there, withinPercentage(10));
@@ -68,7 +69,7 @@ class HostViewTest {
 
   private static OwnHost.View look(HostFolder folder) throws Exception {
     CompletableFuture<OwnHost.View> view = new CompletableFuture<>();
-    new HostView(folder, NO_PEER, Duration.ofMinutes(1)).look(view::complete);
+    new HostView(folder, HostHistory.NONE, NO_PEER, Duration.ofMinutes(1)).look(view::complete);
     return view.get(1, TimeUnit.MINUTES);
   }
 
@@ -79,7 +80,7 @@ class HostViewTest {
     // Reading a pipe blocks until somebody writes.
     Path pipe = folder.run().resolve("coordinator.life");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
-    HostView host = new HostView(folder, NO_PEER, Duration.ZERO);
+    HostView host = new HostView(folder, HostHistory.NONE, NO_PEER, Duration.ZERO);
     CompletableFuture<OwnHost.View> first = new CompletableFuture<>();
     CompletableFuture<OwnHost.View> second = new CompletableFuture<>();
 

@@ -69,6 +69,7 @@ import parley.proto.store.FrontendMessage;
 import parley.proto.store.GetPictureRequest;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
+import parley.proto.store.HostEvent;
 import parley.proto.store.IsHeld;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.PicturePiece;
@@ -482,6 +483,14 @@ public final class FakeStore implements AutoCloseable {
     hosts.get(host).backups = Optional.of(backups);
   }
 
+  /** Adds an event to the history that a host's timeline service tells. */
+  public synchronized void remember(int host, HostEvent.Kind kind, String id, long timeMs) {
+    hosts
+        .get(host)
+        .history
+        .add(HostEvent.newBuilder().setKind(kind).setId(id).setText(id).setTimeMs(timeMs).build());
+  }
+
   /** Sets the warning of a host's timeline service; empty ends it. */
   public synchronized void warn(int host, String line) {
     hosts.get(host).warnings = line.isEmpty() ? List.of() : List.of(line);
@@ -791,6 +800,7 @@ public final class FakeStore implements AutoCloseable {
     private final List<ServerCallStreamObserver<StatusUpdate>> watches = new ArrayList<>();
     private Optional<RestoreReceipt> receipt = Optional.empty();
     private Optional<BackupStatus> backups = Optional.empty();
+    private final List<HostEvent> history = new ArrayList<>();
     private List<String> warnings = List.of();
     private String frontendProblem = "";
     private StatusUpdate last;
@@ -875,6 +885,7 @@ public final class FakeStore implements AutoCloseable {
         RestoreQuery.of(state.community().settings().lastRestore(), receipt, identity)
             .ifPresent(reply::setRestore);
         backups.ifPresent(reply::setBackups);
+        reply.addAllHistory(request.hasHistoryNowMs() ? history : List.of());
         frontendProblem =
             request.hasFrontendProblem() ? request.getFrontendProblem() : frontendProblem;
         reply.addAllWarnings(warnings).setFrontendProblem(frontendProblem);

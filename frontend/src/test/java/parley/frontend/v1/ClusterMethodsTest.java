@@ -7,9 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Simulation;
+import parley.log.CommunitySettings;
 import parley.proto.store.BackupStatus;
+import parley.proto.store.HostEvent;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.ParleyGrpc;
 
@@ -53,6 +56,36 @@ class ClusterMethodsTest {
           events(ask(client))
               .containsAll(List.of("Host 3 became primary.", "Host 1 does not answer.")));
     }
+  }
+
+  @Test
+  void historyHasTheEventsOfAllHostsInOneOrderAndEachChangeOfThePrimaryOnce() {
+    try (FakeCluster cluster = new FakeCluster()) {
+      FakeStore store = cluster.store();
+      store.remember(2, HostEvent.Kind.PRIMARY, "change", 2_000);
+      store.remember(2, HostEvent.Kind.SLOW_CALLS, "slow", 3_000);
+      store.remember(3, HostEvent.Kind.RESTART, "restart", 1_000);
+      store.remember(3, HostEvent.Kind.PRIMARY, "change", 2_004);
+      ParleyClient client = cluster.parleyClient(1);
+      client.createUsers("witness");
+
+      assertThat(history(client).getHistory().getEventsList())
+          .map(event -> event.getHost() + " " + event.getKind() + " " + event.getText())
+          .containsExactly("3 RESTART restart", "0 PRIMARY change", "2 SLOW_CALLS slow");
+      assertThat(ask(client).hasHistory()).isFalse();
+
+      store.stop(3);
+      assertThat(history(client).getHistory().getSilentHostsList()).containsExactly(3);
+      assertThat(history(client).getHistory().getEventsCount()).isEqualTo(2);
+
+      store.setCommunity(true, CommunitySettings.Joiners.ANYBODY);
+      runUntil(() -> !history(client).hasHistory());
+      assertThat(history(cluster.operator(1)).hasHistory()).isTrue();
+    }
+  }
+
+  private static Cluster history(ParleyClient client) {
+    return client.call(ParleyGrpc.getGetClusterMethod(), "with_history: true");
   }
 
   @Test

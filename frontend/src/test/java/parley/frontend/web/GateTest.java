@@ -35,6 +35,7 @@ import parley.frontend.fake.Browser;
 import parley.frontend.fake.ClientStream;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.IdleMeter;
 import parley.frontend.fake.ManualPlatform;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Photos;
@@ -936,6 +937,7 @@ class GateTest {
             new ManualPlatform(),
             null,
             new Congestion(() -> 0),
+            IdleMeter.create(),
             List.of(),
             List.of(),
             name -> CompletableFuture.failedStage(Status.NOT_FOUND.asRuntimeException()),

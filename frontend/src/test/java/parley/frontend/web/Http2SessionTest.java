@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.call.Connections;
+import parley.frontend.fake.IdleMeter;
 import parley.frontend.fake.ManualPlatform;
 import parley.frontend.loop.Congestion;
 import parley.frontend.presence.LocalPresence;
@@ -58,6 +59,7 @@ class Http2SessionTest {
           new ManualPlatform(),
           connections,
           new Congestion(() -> 0),
+          IdleMeter.create(),
           List.of(),
           List.of(),
           null,

@@ -132,9 +132,10 @@ final class DiskThread implements AutoCloseable {
     long begun = System.nanoTime();
     metrics.beginsWrite(begun);
     disk.write(taken, effects);
-    metrics.endsWrite();
+    long ended = System.nanoTime();
+    metrics.endsWrite(ended);
     if (writeNumber > 0) {
-      metrics.synced(System.nanoTime() - begun);
+      metrics.synced(ended - begun);
       onDurable.accept(writeNumber);
     }
     return true;

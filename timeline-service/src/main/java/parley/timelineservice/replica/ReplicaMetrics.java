@@ -1,5 +1,6 @@
 package parley.timelineservice.replica;
 
+import com.google.common.primitives.Ints;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
@@ -46,6 +47,13 @@ public final class ReplicaMetrics {
   private static final long HUNG_SECONDS = 10;
 
   private static final long NO_WRITE = 0;
+
+  private static final long SLOW_WRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** The calls that a slow write has delayed are answered within this time after it. */
+  private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private record SlowWrite(long nanos, long endNanos) {}
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final Histogram commits =
@@ -106,6 +114,9 @@ public final class ReplicaMetrics {
 
   /** When the write under way began. */
   private volatile long writingSinceNanos = NO_WRITE;
+
+  /** Null before the first one. */
+  private volatile SlowWrite slowWrite;
 
   private volatile Lead lead;
 
@@ -211,8 +222,26 @@ public final class ReplicaMetrics {
     writingSinceNanos = nanos;
   }
 
-  void endsWrite() {
+  void endsWrite(long nanos) {
+    if (nanos - writingSinceNanos >= SLOW_WRITE_NANOS) {
+      slowWrite = new SlowWrite(nanos - writingSinceNanos, nanos);
+    }
     writingSinceNanos = NO_WRITE;
+  }
+
+  /**
+   * Returns the milliseconds of a slow write that is under way or has just ended; 0 for none.
+   *
+   * @param nowNanos by the monotonic clock
+   */
+  public int slowWriteMs(long nowNanos) {
+    long since = writingSinceNanos;
+    SlowWrite last = slowWrite;
+    long nanos =
+        Math.max(
+            since == NO_WRITE ? 0 : nowNanos - since,
+            last == null || nowNanos - last.endNanos > RECENT_NANOS ? 0 : last.nanos);
+    return nanos < SLOW_WRITE_NANOS ? 0 : Ints.saturatedCast(TimeUnit.NANOSECONDS.toMillis(nanos));
   }
 
   /**

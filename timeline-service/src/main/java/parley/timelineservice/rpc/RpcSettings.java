@@ -3,6 +3,7 @@ package parley.timelineservice.rpc;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Predicate;
+import parley.common.host.HostHistory;
 
 /**
  * The settings of the network endpoints.
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
  * @param data the host's folder, whose size people see
  * @param timeline the folder of the database, perhaps on another disk, whose free space people see
  * @param operatorKey whether a text is the key of the host's operator; may block on the disk
+ * @param history what the host remembers, for the frontends of other hosts
  */
 public record RpcSettings(
     int host,
@@ -28,7 +30,8 @@ public record RpcSettings(
     int keepAliveMillis,
     Path data,
     Path timeline,
-    Predicate<String> operatorKey) {
+    Predicate<String> operatorKey,
+    HostHistory history) {
 
   /**
    * So long that a peer which is only slow keeps its connection. A dead connection costs this

@@ -92,7 +92,10 @@ final class StatusPublisher implements AutoCloseable {
   }
 
   parley.proto.store.StatusUpdate present() {
-    return StoreCodec.toProto(replica.status(), addresses, full.getAsBoolean(), clock.ms());
+    return StoreCodec.toProto(replica.status(), addresses, full.getAsBoolean(), clock.ms())
+        .toBuilder()
+        .setSlowWriteMs(replica.metrics().slowWriteMs(System.nanoTime()))
+        .build();
   }
 
   /** Returns what this host's own clock shows, in milliseconds since 1970. */

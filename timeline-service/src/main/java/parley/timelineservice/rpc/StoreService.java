@@ -266,6 +266,10 @@ final class StoreService extends QueryService implements AutoCloseable {
     addBackups(status);
     addRestore(status);
     addHostSettings(status);
+    if (request.hasHistoryNowMs()) {
+      status.addAllHistory(
+          settings.history().read(request.getHistoryNowMs()).toCompletableFuture().join());
+    }
     if (request.getWithMetrics()) {
       status.setMetrics(metrics.text());
     }

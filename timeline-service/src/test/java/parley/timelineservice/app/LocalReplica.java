@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import parley.common.host.HostHistory;
 import parley.common.host.PictureFolder;
 import parley.coordinator.supervision.StartFailure;
 import parley.timelineservice.paxos.AcceptedBatch;
@@ -145,7 +146,8 @@ final class LocalReplica implements AutoCloseable {
                 RpcSettings.KEEP_ALIVE_MILLIS,
                 folder,
                 folder,
-                key -> false),
+                key -> false,
+                HostHistory.NONE),
             loop,
             storage.reads(),
             storage::newExport,

@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import parley.common.host.HostHistory;
 import parley.common.host.PictureFolder;
 import parley.proto.store.StoreGrpc;
 import parley.timelineservice.pictures.PictureStore;
@@ -76,7 +77,8 @@ public final class FakeHost implements AutoCloseable {
         keepAliveMillis,
         data,
         data.resolve("timeline"),
-        "operator"::equals);
+        "operator"::equals,
+        HostHistory.NONE);
   }
 
   /** Returns the real service for a server of the caller. It answers on the thread that asks. */

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import parley.common.host.HostHistory;
 import parley.timelineservice.testing.Patience;
 
 /** A host notices the peers that only small messages reach. */
@@ -33,7 +34,8 @@ class LargeMessageCheckTest {
           1,
           Path.of(""),
           Path.of(""),
-          key -> false);
+          key -> false,
+          HostHistory.NONE);
   private final LargeMessageCheck check = new LargeMessageCheck(settings, behindVpn::contains);
 
   @AfterEach

@@ -124,7 +124,7 @@ final class PostPage {
         .ask(
             reader,
             next,
-            Requester.of(() -> call.isPending() && !hasEnded, call::abort),
+            Requester.of(() -> call.isPending() && !hasEnded, call::abort, call.timer()),
             this::add);
   }
 

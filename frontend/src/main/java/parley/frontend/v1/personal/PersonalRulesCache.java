@@ -16,6 +16,7 @@ import parley.frontend.error.Requester;
 import parley.frontend.replicas.Queries;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
+import parley.frontend.timing.Wait;
 import parley.log.RecordKind;
 import parley.proto.store.RecordsReply;
 
@@ -44,7 +45,7 @@ public final class PersonalRulesCache implements NoticeListener, AccessListener 
       return;
     }
     Load load = loads.computeIfAbsent(user, Load::new);
-    load.waiting.add(new Waiter(requester, then));
+    load.waiting.add(new Waiter(requester, requester.timer().during(Wait.REPLICA, then)));
     if (load.waiting.size() == 1) {
       load.ask();
     }

@@ -143,6 +143,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   private void onResult(CommandResult result) {
     Command.Post post = (Command.Post) result.command();
     long sequence = post.key().sequence();
+    client().onPostDecided(result);
     services.budget().release(post);
     if (state() != State.OPEN) {
       return;
@@ -190,6 +191,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     underWay++;
     services.budget().take(post);
     services.fairRateLimit().takePost(author, client().address());
+    client().onPostTaken();
     commands.add(post);
   }
 

@@ -28,6 +28,7 @@ import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Query;
 import parley.frontend.replicas.Reader;
+import parley.frontend.timing.CallTimer;
 import parley.log.Command;
 import parley.log.TokenScope;
 import parley.proto.v1.ErrorReason;
@@ -338,6 +339,11 @@ public final class Call implements PendingCall, Steps {
   /** Returns the underlying call, which knows the client's address and token. */
   public UnaryCall<?, ?> unary() {
     return unary;
+  }
+
+  @Override
+  public CallTimer timer() {
+    return unary.timer();
   }
 
   @Override

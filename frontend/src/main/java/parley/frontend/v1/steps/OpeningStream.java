@@ -13,6 +13,7 @@ import parley.frontend.call.StreamCall;
 import parley.frontend.call.StreamHandler;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.timing.CallTimer;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -203,6 +204,11 @@ public abstract class OpeningStream<Q extends Message, R>
   @Override
   public final FrontendServices services() {
     return services;
+  }
+
+  @Override
+  public final CallTimer timer() {
+    return client.timer();
   }
 
   @Override

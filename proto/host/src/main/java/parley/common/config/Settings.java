@@ -74,6 +74,7 @@ import parley.common.DomainNames;
  * @param ownNamesOnly hw2.accounts=own: whether nobody may act as a user without a password
  * @param callWaitMs call.wait.ms: longest time that a call, or the opening of a stream, waits for a
  *     primary
+ * @param callSlowMs call.slow.ms: time from which a call is logged as slow
  * @param clientAnswerMs client.answer.ms: longest time that a gRPC client may take to answer a ping
  * @param timelineMemoryMb timeline.memory.mb: heap of the timeline service, which holds all users
  *     and follows in memory; 0 for a quarter of the machine's memory
@@ -139,6 +140,7 @@ public record Settings(
     int historyPosts,
     boolean ownNamesOnly,
     int callWaitMs,
+    int callSlowMs,
     int clientAnswerMs,
     int timelineMemoryMb,
     int frontendMemoryMb,
@@ -262,6 +264,7 @@ public record Settings(
             keys.number("history.posts", 20, 0, 500),
             keys.word("hw2.accounts", "open", "own").equals("own"),
             keys.number("call.wait.ms", 60_000, 1_000, 3_600_000),
+            keys.number("call.slow.ms", 500, 10, 3_600_000),
             keys.number("client.answer.ms", 5_000, 1_000, 3_600_000),
             keys.number("timeline.memory.mb", 0, 0, 1 << 20),
             keys.number("frontend.memory.mb", 0, 0, 1 << 20),

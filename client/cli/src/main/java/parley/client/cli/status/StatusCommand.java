@@ -2,11 +2,13 @@ package parley.client.cli.status;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -23,6 +25,7 @@ import parley.client.cli.shared.UserError;
 import parley.client.v1.ClientOptions;
 import parley.common.config.OperatorKey;
 import parley.common.terminal.Terminals;
+import parley.proto.v1.Cluster;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,12 +41,14 @@ import picocli.CommandLine.Option;
           + " version. Below: why the primary changed last, and any problems.",
       "A closed community shows strangers only which hosts serve. It shows everything on a host,"
           + " and to members who are signed in.",
-      "Exit status 0: a primary serves; 1: none does. Ctrl-C ends --watch, with exit status 0."
+      "Exit status 0: a primary serves; 1: none does. With --history, 0: a host has told it. Ctrl-C"
+          + " ends --watch, with exit status 0."
     },
     footer = {
       "",
       "Examples:",
       "  parley status --conf zk-conf --watch",
+      "  parley status --history",
       "  parley status --server 10.0.0.1,10.0.0.2,10.0.0.3 --json"
     },
     mixinStandardHelpOptions = true)
@@ -77,6 +82,13 @@ public final class StatusCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print an object instead of the table.")
   private boolean json;
 
+  @Option(
+      names = "--history",
+      description =
+          "Show what has happened at all hosts instead: changes of the primary, restarts, and"
+              + " periods of slow calls.")
+  private boolean history;
+
   private Set<String> names;
 
   @Override
@@ -88,7 +100,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  private int watch(ClusterProbe probe) throws IOException {
+  private int watch(ClusterProbe probe) throws IOException, UserError {
     // On a terminal, each table replaces the last one.
     String before = Terminals.isOut() && !json ? CLEAR_SCREEN : "";
     try {
@@ -104,20 +116,43 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  private int show(ClusterProbe probe, String before) throws IOException {
+  private int show(ClusterProbe probe, String before) throws IOException, UserError {
+    if (history) {
+      Cluster.History past = askHistory(probe);
+      String text =
+          json ? HistoryOutput.json(past) : HistoryOutput.text(past, ZoneId.systemDefault());
+      spec.commandLine().getOut().println(before + text);
+      return ExitCode.OK;
+    }
     ClusterStatus status = ask(probe);
     String shown = json ? StatusJson.of(status) : new StatusTable(Style.ofOut()).of(status);
     spec.commandLine().getOut().println(before + shown);
     return status.primary().isPresent() ? ExitCode.OK : ExitCode.FAILURE;
   }
 
-  private ClusterStatus ask(ClusterProbe probe) throws IOException {
-    // Reads the keys each time, because a frontend draws a new one when it starts.
+  /** Reads the keys each time, because a frontend draws a new one when it starts. */
+  private Function<ServerAddress, String> asOperator() throws IOException {
     Map<String, String> keys = new HashMap<>();
     for (OperatorKey key : target.keys(names)) {
       keys.put(key.frontend(), ClientOptions.DEFAULT.withOperatorKey(key.key()).authorization());
     }
-    ClusterStatus status = askAs(probe, frontend -> keys.getOrDefault(frontend.toString(), ""));
+    return frontend -> keys.getOrDefault(frontend.toString(), "");
+  }
+
+  private Cluster.History askHistory(ClusterProbe probe) throws IOException, UserError {
+    Optional<Cluster.History> found = probe.history(timeout, asOperator());
+    for (String token : TokenFile.ofThisUser().findAll(names)) {
+      String authorization = ClientOptions.DEFAULT.withToken(token).authorization();
+      found = found.or(() -> probe.history(timeout, frontend -> authorization));
+    }
+    return found.orElseThrow(() ->
+        new UserError(
+            "no host has told its history. See whether they answer with parley status. In a closed"
+                + " community, type this on a host, or sign in with parley account NAME"));
+  }
+
+  private ClusterStatus ask(ClusterProbe probe) throws IOException {
+    ClusterStatus status = askAs(probe, asOperator());
     // A frontend needs a primary to check a token, and people ask most when there is none.
     if (status.isForStrangers() && status.primary().isPresent()) {
       for (String token : TokenFile.ofThisUser().findAll(names)) {
