@@ -2,6 +2,7 @@ package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.StoredPost;
 import parley.client.ServerAddress;
@@ -169,6 +171,30 @@ class LibraryIT extends ExistingClients
         .filter(host -> hosts.frontend(host).equals(address))
         .findFirst()
         .orElseThrow();
+  }
+
+  @Test
+  void zkCliPrintsOnlyTheAnswerAndItsStatusTellsFailure() throws Exception {
+    String conf = hosts.conf().toString();
+    assertThat(run("zkCli.sh", "ls", "/parley/services", "--conf", conf).orThrow().output())
+        .matches("\\[.*frontend.*]\n");
+
+    CommandRun.Result missing = run("zkCli.sh", "get", "--conf=" + conf, "/nothing");
+    assertThat(missing.status()).isOne();
+    assertThat(missing.output()).isEmpty();
+    assertThat(missing.errors()).contains("/nothing");
+  }
+
+  @Test
+  void statusFindsAllHostsThroughZooKeeper() throws Exception {
+    assertThat(run("parley", "status", "--server", registry("zk://")).orThrow().output())
+        .containsSubsequence(
+            hosts.frontend(1).host(), hosts.frontend(2).host(), hosts.frontend(3).host())
+        .contains("primary");
+  }
+
+  private static CommandRun.Result run(String script, String... arguments) throws Exception {
+    return hosts.script(script, arguments).await(Duration.ofMinutes(2));
   }
 
   @Test

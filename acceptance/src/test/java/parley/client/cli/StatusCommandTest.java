@@ -66,6 +66,15 @@ class StatusCommandTest extends ClusterCommandTest {
   }
 
   @Test
+  void oneFrontendThatALookupFindsNamesTheOtherHosts() {
+    // Like ZooKeeper after a crash, this name service knows only some of the frontends.
+    assertThat(run("status --server dns:///" + frontend.address()).out())
+        .contains(
+            store.addresses().get(1).getHostString(), store.addresses().get(2).getHostString());
+    run("status --server zk:///here").assertSays(2, "--server: ", "zk:///here");
+  }
+
+  @Test
   void watchShowsItAgainAndCtrlCEndsItWell() {
     CommandRun run = start("status --watch 0.01 --json");
     CommandRun.soon().until(() -> run.lines().size() > 2);

@@ -146,7 +146,12 @@ class PackageRulesTest {
   @ArchTest
   static void untaggedTestsAreDeterministic(JavaClasses unused) {
     new Determinism()
-        .forbid("ParleyClient.connect", "Channels.open", "ClusterProbe", "HealthProbe")
+        .forbid(
+            "ParleyClient.connect",
+            "Frontends.find",
+            "Channels.open",
+            "ClusterProbe",
+            "HealthProbe")
         .allow("CommandRun.exitCode", "never waits unless CommandRun.start, a hazard, was called")
         .checkModuleOf(PackageRulesTest.class);
   }

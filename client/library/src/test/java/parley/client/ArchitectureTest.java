@@ -9,7 +9,12 @@ class ArchitectureTest {
   @Test
   void untaggedTestsAreDeterministic() {
     new Determinism()
-        .forbid("ParleyClient.connect", "Channels.open", "ClusterProbe", "HealthProbe")
+        .forbid(
+            "ParleyClient.connect",
+            "Frontends.find",
+            "Channels.open",
+            "ClusterProbe",
+            "HealthProbe")
         .checkModuleOf(ArchitectureTest.class);
   }
 }

@@ -89,7 +89,7 @@ final class GrpcParleyClient implements ParleyClient {
     return client;
   }
 
-  private static FrontendDirectory directory(String target, ClientOptions options, Loop loop) {
+  static FrontendDirectory directory(String target, ClientOptions options, Loop loop) {
     if (ServerAddress.isList(target)) {
       return new ListedFrontends(ServerAddress.parseList(target, options.trust().defaultPort()));
     } else if (options.trust().hasTls()) {

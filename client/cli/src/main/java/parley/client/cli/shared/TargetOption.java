@@ -2,6 +2,7 @@ package parley.client.cli.shared;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.client.ServerAddress;
 import parley.client.Trust;
+import parley.client.v1.ClientOptions;
+import parley.client.v1.Frontends;
+import parley.client.v1.ParleyException;
 import parley.common.FileProblem;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
@@ -29,7 +33,7 @@ public final class TargetOption {
       names = "--server",
       paramLabel = "TARGET",
       description =
-          "The frontends: HOST[:PORT],… (default port 3055). Except for status, check and wait,"
+          "The frontends: HOST[:PORT],… (default port 3055). Except for check and wait,"
               + " also zk://HOST:2181,…/parley/services/frontend. "
               + DefaultCluster.HELP)
   private String server;
@@ -75,15 +79,48 @@ public final class TargetOption {
    */
   public List<ServerAddress> addresses() throws UserError {
     try {
-      return ServerAddress.parseList(target(), tls.port());
+      return ServerAddress.parseList(readableTarget(), tls.port());
+    } catch (IllegalArgumentException e) {
+      throw unusable(e);
+    }
+  }
+
+  /** Does the same as {@link #addresses}, and also looks up a target such as {@code zk://…}. */
+  public List<ServerAddress> discover(Duration timeout)
+      throws InterruptedException, ParleyException, UserError {
+    String text = readableTarget();
+    if (ServerAddress.isList(text)) {
+      return addresses();
+    }
+    try {
+      return Frontends.find(
+          text, ClientOptions.DEFAULT.withTrust(trust()).withCallTimeout(timeout));
+    } catch (IllegalArgumentException e) {
+      throw unusable(e);
+    }
+  }
+
+  /** Returns the names under which keys and tokens for these frontends may be stored. */
+  public Set<String> names(List<ServerAddress> frontends) throws UserError {
+    return Stream.concat(
+            frontends.stream().map(ServerAddress::toString), Stream.of(readableTarget()))
+        .collect(Collectors.toSet());
+  }
+
+  private String readableTarget() throws UserError {
+    try {
+      return target();
     } catch (ConfigException e) {
       throw new UserError(e.getMessage(), e);
-    } catch (IllegalArgumentException e) {
-      if (server != null) {
-        throw new ParameterException(spec.commandLine(), problem(e), e);
-      }
-      throw new UserError(problem(e), e);
     }
+  }
+
+  /** Returns the error for a mistake in the environment. A typed mistake is wrong usage instead. */
+  private UserError unusable(IllegalArgumentException mistake) {
+    if (server != null) {
+      throw new ParameterException(spec.commandLine(), problem(mistake), mistake);
+    }
+    return new UserError(problem(mistake), mistake);
   }
 
   /** Finds the keys of these frontends, as far as this process may read them. */

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import parley.client.ClusterProbe;
 import parley.client.ClusterStatus;
 import parley.client.ServerAddress;
@@ -23,6 +22,7 @@ import parley.client.cli.shared.TargetOption;
 import parley.client.cli.shared.TokenFile;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.ClientOptions;
+import parley.client.v1.ParleyException;
 import parley.common.config.OperatorKey;
 import parley.common.terminal.Terminals;
 import parley.proto.v1.Cluster;
@@ -92,9 +92,9 @@ public final class StatusCommand implements Callable<Integer> {
   private Set<String> names;
 
   @Override
-  public Integer call() throws IOException, UserError {
-    List<ServerAddress> frontends = target.addresses();
-    names = frontends.stream().map(ServerAddress::toString).collect(Collectors.toSet());
+  public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
+    List<ServerAddress> frontends = target.discover(timeout);
+    names = target.names(frontends);
     try (ClusterProbe probe = new ClusterProbe(frontends, target.trust())) {
       return pause == null ? show(probe, "") : watch(probe);
     }
