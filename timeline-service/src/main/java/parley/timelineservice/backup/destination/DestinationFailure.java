@@ -19,6 +19,11 @@ final class DestinationFailure extends IOException {
         "repository is already locked",
         "the repository is locked; the lock ends 30 minutes after its process, or with restic"
             + " unlock --remove-all"),
+    DAMAGED_LOCK(
+        0,
+        "invalid lock file|unable to create lock.*verification failed",
+        "a lock file is damaged there, and the host cannot delete it; see \"Damage\" in"
+            + " backups.md"),
     PASSWORD(
         12,
         "wrong password",
@@ -58,7 +63,8 @@ final class DestinationFailure extends IOException {
         0,
         "invalid data returned|verification failed|contains errors|not found in|could be damaged"
             + "|missing from the|integrity check failed|index.* (missing|not complete)"
-            + "|<(data|snapshot)/.*(no such file|not exist)|input/output error",
+            + "|<(data|snapshot)/.*(no such file|not exist)|input/output error|unknown blob"
+            + "|nonce is invalid|Load\\(<data/.*(SSH_FX_FAILURE|too short|ReadFull: .*EOF)",
         "files are damaged or missing there; see \"Damage\" in backups.md"),
     APPEND_ONLY(
         0,

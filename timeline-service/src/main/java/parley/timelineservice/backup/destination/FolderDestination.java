@@ -181,7 +181,7 @@ record FolderDestination(Path root) implements Destination {
     }
   }
 
-  private static boolean isReadable(Path file) throws AccessDeniedException {
+  static boolean isReadable(Path file) throws AccessDeniedException {
     try (InputStream in = Files.newInputStream(file)) {
       in.transferTo(OutputStream.nullOutputStream());
       return true;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +19,9 @@ import parley.timelineservice.backup.destination.DestinationFailure.Reason;
 
 /** Runs restic 0.14 or newer on one repository, and finds the reason for each failure. */
 final class Restic {
+  /** Bounds the IDs or paths in one command. */
+  static final int ARGUMENTS_MAX = 1_000;
+
   private static final int LINES_REPORTED = 4;
   private static final int CHARS_REPORTED = 1_200;
   private static final String SSH_OPTIONS =
@@ -30,16 +34,25 @@ final class Restic {
           "(?:ID does not match, want |pack (?=\\w{64}(?: contains|: unexpected file"
               + " size)))(\\w{64})|<snapshot/(\\w{10})>.*invalid data returned");
 
+  private static final Pattern LISTED_ID = Pattern.compile("(?m)^(\\w{64})$");
+
   /** The end of a command, with all that it has printed. */
   record Result(String command, HelperProcess.Result exit, String output) {
     boolean hasSucceeded() {
       return exit.outcome() == HelperProcess.Outcome.SUCCEEDED;
     }
 
+    /** A timeout counts only if restic has printed no error that it was still retrying. */
     Reason reason() {
-      return Reason.of(
-          exit.status(),
-          exit.outcome() == HelperProcess.Outcome.TIMED_OUT ? output + "timed out" : output);
+      Reason printed = Reason.of(exit.status(), output);
+      return printed == Reason.UNKNOWN && exit.outcome() == HelperProcess.Outcome.TIMED_OUT
+          ? Reason.UNREACHABLE
+          : printed;
+    }
+
+    /** Returns the first group of each match in the output. */
+    List<String> matches(Pattern pattern) {
+      return pattern.matcher(output).results().map(match -> match.group(1)).toList();
     }
 
     List<String> damagedFiles() {
@@ -75,6 +88,11 @@ final class Restic {
     return FileTrees.createPrivate(cache);
   }
 
+  /** Returns the repository's folder, unless it is on a server. */
+  Optional<Path> localPath() {
+    return address.localPath();
+  }
+
   /**
    * Runs a command that locks the repository. {@code unlock} removes only the locks of dead runs.
    */
@@ -84,8 +102,28 @@ final class Restic {
     }
     mayHaveStaleLock = true;
     Result result = run(arguments);
+    if (!result.hasSucceeded() && result.reason() == Reason.DAMAGED_LOCK) {
+      deleteDamagedLocks();
+      result = run(arguments);
+    }
     mayHaveStaleLock = !result.hasSucceeded();
     return result;
+  }
+
+  /**
+   * Restic 0.14 ignores a lock with wrong content, but 0.18 refuses to work. Its own remedy, {@code
+   * unlock --remove-all}, would also remove the locks of running processes.
+   */
+  private void deleteDamagedLocks() throws IOException, InterruptedException {
+    Result locks = run(List.of("list", "--no-lock", "locks"));
+    require(locks);
+    for (String id : locks.matches(LISTED_ID)) {
+      Result lock = run(List.of("cat", "--no-lock", "lock", id));
+      if (!lock.hasSucceeded()
+          && lock.output().matches("(?s).*(invalid data returned|verification failed).*")) {
+        deleteFiles(List.of("locks/" + id));
+      }
+    }
   }
 
   Result run(List<String> arguments) throws IOException, InterruptedException {
@@ -114,7 +152,7 @@ final class Restic {
       Path root = address.localPath().get().toRealPath();
       PathMatcher isNamed =
           FileSystems.getDefault().getPathMatcher("glob:{%s}".formatted(String.join(",", globs)));
-      for (String part : List.of("data", "snapshots")) {
+      for (Path part : globs.stream().map(glob -> Path.of(glob).getName(0)).distinct().toList()) {
         try (Stream<Path> files = Files.walk(root.resolve(part))) {
           for (Path file : files.filter(it -> isNamed.matches(root.relativize(it))).toList()) {
             Files.deleteIfExists(file);

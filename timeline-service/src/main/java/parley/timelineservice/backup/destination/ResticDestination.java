@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.common.host.AtomicFiles;
 import parley.common.host.BackupCopy;
@@ -29,9 +28,7 @@ import parley.timelineservice.backup.destination.DestinationFailure.Reason;
  * BackupCopy}. Snapshots are forgotten by id, never by a policy that could match those of others.
  */
 final class ResticDestination implements Destination {
-  private static final int IDS_PER_CALL = 1_000;
   private static final String PROBE = "parley-probe";
-  private static final Pattern NOT_RESTORED = Pattern.compile("(?m)^ignoring error for (/.*?): ");
 
   /** An element of {@code restic snapshots --json}, which omits empty lists. */
   private record Snapshot(
@@ -141,7 +138,7 @@ final class ResticDestination implements Destination {
     List<List<String>> calls = new ArrayList<>();
     if (!ids.isEmpty()) {
       calls.add(ids.subList(0, 1));
-      calls.addAll(Lists.partition(ids.subList(1, ids.size()), IDS_PER_CALL));
+      calls.addAll(Lists.partition(ids.subList(1, ids.size()), Restic.ARGUMENTS_MAX));
     }
     for (List<String> some : calls) {
       Restic.Result result =
@@ -180,8 +177,11 @@ final class ResticDestination implements Destination {
     for (String pack : files.stream().filter(file -> file.startsWith("data/")).toList()) {
       String id = Path.of(pack).getFileName().toString();
       // Newer releases save the intact parts of the pack.
-      if (restic.write(List.of("repair", "packs", id)).hasSucceeded()) {
+      Restic.Result saved = restic.write(List.of("repair", "packs", id));
+      if (saved.hasSucceeded()) {
         left.remove(pack);
+      } else if (saved.reason() == Reason.LOCKED || saved.reason() == Reason.DAMAGED_LOCK) {
+        throw restic.failure(saved, saved.reason()); // A later attempt can still save those parts.
       }
       Files.deleteIfExists(restic.folder().resolve("pack-" + id));
     }
@@ -220,16 +220,17 @@ final class ResticDestination implements Destination {
       throw new IOException("the copy has just been replaced; try again");
     }
     Path tree = target.resolve("tree").toAbsolutePath().normalize();
-    List<String> lost = restore(snapshots.get(0), tree, List.of());
-    // Snapshots share the data of files, but each has its own listing of a folder that has changed.
     List<String> paths = snapshots.get(0).paths();
+    List<String> lost = ResticRestore.run(restic, snapshots.get(0).id(), paths, tree);
+    // Snapshots share the data of files, but each has its own listing of a folder that has changed.
     List<String> folders = lost.stream().filter(path -> isFolder(path, paths)).toList();
     if (!folders.isEmpty() && snapshots.size() > 1) {
-      restore(snapshots.get(1), tree, folders.contains("/") ? paths : folders);
+      ResticRestore.run(
+          restic, snapshots.get(1).id(), folders.contains("/") ? paths : folders, tree);
     }
     Stream<String> names = Stream.concat(damagedSnapshots.stream(), lost.stream());
     for (String path : paths) {
-      Path restored = inTree(tree, path);
+      Path restored = ResticRestore.inTree(tree, path);
       String name =
           restored.endsWith(ConfigurationArchive.NAME) ? ConfigurationArchive.NAME : BACKUPS;
       if (Files.exists(restored)) {
@@ -246,30 +247,6 @@ final class ResticDestination implements Destination {
     return !name.contains(".") && !PictureFolder.isName(name)
         || !name.equals(ConfigurationArchive.NAME)
             && roots.stream().anyMatch(root -> Path.of(root).startsWith(path));
-  }
-
-  /** Returns the paths that damage has kept restic from restoring. */
-  private List<String> restore(Snapshot snapshot, Path tree, List<String> only)
-      throws IOException, InterruptedException {
-    List<String> arguments =
-        new ArrayList<>(List.of("restore", "--no-lock", "--target=" + tree, snapshot.id()));
-    only.forEach(path -> arguments.add("--include=" + path));
-    Restic.Result result = restic.run(arguments);
-    List<String> lost =
-        NOT_RESTORED.matcher(result.output()).results().map(it -> it.group(1)).distinct().toList();
-    if (result.reason() != Reason.DAMAGED || !result.output().contains("Fatal: There were")) {
-      restic.require(result);
-    }
-    for (String path : lost) {
-      if (Files.isRegularFile(inTree(tree, path))) {
-        Files.delete(inTree(tree, path)); // It has holes.
-      }
-    }
-    return lost;
-  }
-
-  private static Path inTree(Path tree, String path) {
-    return Path.of(tree.toString(), Path.of("/", path).normalize().toString());
   }
 
   private void write(List<String> arguments) throws IOException, InterruptedException {

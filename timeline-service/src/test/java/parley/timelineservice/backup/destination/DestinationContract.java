@@ -229,7 +229,7 @@ abstract class DestinationContract {
     return run.out();
   }
 
-  private Map<Path, Long> modificationTimes() throws IOException {
+  Map<Path, Long> modificationTimes() throws IOException {
     try (Stream<Path> files = Files.walk(place())) {
       return files.collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
     }

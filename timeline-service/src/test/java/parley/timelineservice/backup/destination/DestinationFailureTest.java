@@ -24,6 +24,7 @@ class DestinationFailureTest {
           """
           LOCKED      |  1 | unable to create lock in backend: repository is already locked exclusively
           LOCKED      | 11 | any words
+          DAMAGED_LOCK | 1 | Fatal: invalid lock file: LoadRaw(<lock/e3509fae73>): invalid data returned
           PASSWORD    |  1 | Fatal: wrong password or no key found
           PASSWORD    | 12 | any words
           MISSING     |  1 | Fatal: unable to open config file: Stat: stat config: no such file or directory
@@ -40,11 +41,23 @@ class DestinationFailureTest {
           DAMAGED     |  1 | Fatal: StreamPack: ciphertext verification failed
           DAMAGED     |  1 | LoadRaw(<index/e3509fae73>): invalid data returned
           DAMAGED     |  3 | error: parts of a not found in the repository index; storing the file again
+          DAMAGED     |  1 | Load(<data/2adf16ec12>, 9, 0) failed: sftp: "Failure" (SSH_FX_FAILURE)
+          DAMAGED     |  1 | Load(<data/2adf16ec12>, 9, 0) failed: file is too short
+          DAMAGED     |  1 | Load(<data/2adf16ec12>, 9, 0) returned error, retrying after 1s: ReadFull: unexpected EOF
+          DAMAGED     |  1 | ignoring error for a: nonce is invalid
           UNKNOWN     |  1 | Fatal: something new
           """)
   void failureHasItsReason(Reason reason, int status, String output) {
     assertThat(failed(status, output).reason()).isEqualTo(reason);
     assertThat(reason.advice).as("anybody may read it").doesNotContain("/");
+  }
+
+  @Test
+  void printedErrorOutranksTheTimeout() {
+    var timeout = new HelperProcess.Result(HelperProcess.Outcome.TIMED_OUT, "", 137);
+    assertThat(new Restic.Result("restic", timeout, "").reason()).isEqualTo(Reason.UNREACHABLE);
+    assertThat(new Restic.Result("restic", timeout, "retrying: input/output error").reason())
+        .isEqualTo(Reason.DAMAGED);
   }
 
   @Test

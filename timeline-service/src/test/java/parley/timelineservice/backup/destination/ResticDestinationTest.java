@@ -5,18 +5,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.common.config.DestinationAddress;
+import parley.common.host.BackupCopy;
+import parley.common.host.ConfigurationArchive;
 import parley.common.host.FileTrees;
+import parley.common.host.PictureFolder;
 import parley.coordinator.supervision.HelperProcess;
+import parley.timelineservice.backup.saving.BackedUpHost;
+import parley.timelineservice.testing.CommandRun;
 
 @Tag("system")
 class ResticDestinationTest extends DestinationContract {
@@ -26,7 +36,12 @@ class ResticDestinationTest extends DestinationContract {
    */
   private static final Path CHEAP_REPOSITORY = Path.of("src/test/resources/restic");
 
+  /** Linux gives this file a length of 4,096, and answers each read with an I/O error. */
+  private static final Path BAD_BLOCK =
+      Path.of("/sys/devices/system/cpu/power/autosuspend_delay_ms");
+
   private DestinationAddress address;
+  private HelperProcess.Limit limit = HelperProcess.Limit.BY_PROGRESS;
   private UnaryOperator<ProcessBuilder> faults = program -> program;
 
   @Override
@@ -62,7 +77,8 @@ class ResticDestinationTest extends DestinationContract {
         root,
         root,
         root.resolve("cache"),
-        program -> BackupCopier.atOnce(root).run(faults.apply(program)));
+        program ->
+            new HelperProcess(root, new CompletableFuture<>()).run(faults.apply(program), limit));
   }
 
   /** Restic names a small file's blob by its SHA-256, as Parley does. */
@@ -155,6 +171,173 @@ class ResticDestinationTest extends DestinationContract {
     checkFrom(snapshot);
     assertThat(host.report().getWarningsList()).isEmpty();
     assertThat(verify(0xA)).contains("2 posts");
+  }
+
+  /** Stores pictures in a pack of their own, to which later uploads refer. */
+  private Path packWith(String... pictures) throws Exception {
+    Path files = Files.createTempDirectory(root, "pack");
+    for (String picture : pictures) {
+      Files.writeString(files.resolve(picture), picture);
+    }
+    restic().require(restic().run(List.of("backup", files.toString())));
+    Restic.Result found =
+        restic().run(List.of("find", "--show-pack-id", "--blob", nameOf(pictures[0])));
+    restic().require(restic().run(List.of("forget", "latest")));
+    String id = found.matches(Pattern.compile("belongs to pack (\\w{64})")).getFirst();
+    return place().resolve("data/%.2s/%<s".formatted(id));
+  }
+
+  private static String nameOf(String picture) {
+    return PictureFolder.nameOf(picture.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Requires that a fetch changes nothing, and lacks only some pictures. */
+  private void requireLossOf(BackedUpHost writer, String... pictures) throws Exception {
+    BackupCopy copy =
+        newest().stream()
+            .filter(it -> it.history().equals(BackupCopy.historyName(writer.cluster)))
+            .findAny()
+            .orElseThrow();
+    Path target = Files.createTempDirectory(root, "partial");
+    var before = modificationTimes();
+    assertThat(destination.fetch(copy, target))
+        .map(file -> Path.of(file).getFileName().toString())
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(pictures).map(ResticDestinationTest::nameOf).toList());
+    assertThat(modificationTimes()).isEqualTo(before);
+    CommandRun verified = BackedUpHost.run("verify", target.resolve(Destination.BACKUPS));
+    assertThat(verified.out()).contains("1 post,");
+    assertThat(verified.err()).contains(pictures.length + " missing or damaged file");
+    assertThat(target.resolve(ConfigurationArchive.NAME)).isRegularFile();
+  }
+
+  @Test
+  void missingPackCostsOnlyItsFilesAfterTheIndexIsRebuilt() throws Exception {
+    Path pack = packWith("one", "two");
+    for (String picture : List.of("one", "two", "intact")) {
+      host.upload(picture);
+    }
+    copy(host);
+    Files.delete(pack);
+    Path index = filesIn("index").getFirst();
+    Files.delete(index);
+    Files.writeString(index, "damaged".repeat(20));
+    FileTrees.delete(root.resolve("other"));
+    restic().require(restic().run(List.of("rebuild-index")));
+
+    requireLossOf(host, "one", "two");
+  }
+
+  @Test
+  @Tag("operations")
+  void repairCostsAnotherHostOnlyTheLostFileUntilItsNextUpload() throws Exception {
+    Path pack = packWith("theirs");
+    try (BackedUpHost other = new BackedUpHost(root.resolve("new"), 0xB)) {
+      other.post("first");
+      other.upload("theirs");
+      other.upload("intact");
+      nextDay(other);
+      Files.delete(pack);
+      // Any part finds a missing pack, but restic 0.14 would retry to read it in its own part.
+      host.progress.update(
+          next -> next.setNextPart((partOf(pack) + 1) % CopyKeeper.PARTS).setPartsDue(1));
+      copy(host);
+
+      assertThat(verify(0xA)).contains("is whole");
+      requireLossOf(other, "theirs");
+      other.post("second");
+      copy(other);
+      assertThat(verify(0xB)).contains("is whole, with 2 files");
+    }
+  }
+
+  @Test
+  @Tag("operations")
+  void packWithAnInputOutputErrorCostsOnlyItsFiles() throws Exception {
+    assumeTrue(Files.exists(BAD_BLOCK), "needs " + BAD_BLOCK);
+    Path pack = packWith("one", "two");
+    for (String picture : List.of("one", "two", "intact")) {
+      host.upload(picture);
+    }
+    copy(host);
+    Files.delete(pack);
+    Files.createSymbolicLink(pack, BAD_BLOCK);
+    // As in a drill, the limit ends before restic's retries do.
+    limit = new HelperProcess.Limit(Duration.ofSeconds(20), true);
+
+    requireLossOf(host, "one", "two");
+  }
+
+  private List<Path> filesIn(String part) throws IOException {
+    try (Stream<Path> files = Files.list(place().resolve(part))) {
+      return files.toList();
+    }
+  }
+
+  private void damageALock() throws IOException {
+    Files.writeString(place().resolve("locks").resolve("ab".repeat(32)), "noise".repeat(30));
+  }
+
+  /** Starts a restic that holds a shared lock until it is killed. */
+  private Process holdLock() throws Exception {
+    ProcessBuilder backup =
+        new ProcessBuilder("restic", "--no-cache", "backup", "--stdin", "--verbose")
+            .redirectErrorStream(true);
+    backup.environment().putAll(address.environment());
+    Process holder = backup.start();
+    assertThat(holder.inputReader().lines().anyMatch("read data from stdin"::equals)).isTrue();
+    return holder;
+  }
+
+  @Test
+  @Tag("operations")
+  void damagedLockStopsNoUploadAndCostsNoValidLock() throws Exception {
+    Process holder = holdLock();
+    try {
+      Path valid = filesIn("locks").getFirst();
+      damageALock();
+      List<String> words = new ArrayList<>();
+      faults =
+          program -> {
+            words.addAll(program.command());
+            return program;
+          };
+      host.post("second");
+      copy(host);
+
+      assertThat(verify(0xA)).contains("2 posts");
+      assertThat(valid).exists();
+      assertThat(words).as("the copy needs no repair").doesNotContain("rebuild-index");
+    } finally {
+      holder.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  @Tag("operations")
+  void damagedLockStopsNoRepair() throws Exception {
+    uploadLargePicture();
+    Path damaged = damageLargestFile();
+    damageALock();
+
+    checkFrom(damaged);
+    assertThat(host.report().getWarningsList()).isEmpty();
+    assertThat(verify(0xA)).contains("is whole, with 2 files");
+  }
+
+  @Test
+  void repairThatGetsNoLockDiscardsNothing() throws Exception {
+    uploadLargePicture();
+    Path damaged = damageLargestFile();
+    faults =
+        program ->
+            program.command().contains("repair")
+                ? program.command("sh", "-c", "echo repository is already locked; exit 11")
+                : program;
+
+    checkFrom(damaged);
+    assertThat(damaged).exists();
+    assertThat(host.report().getWarningsList()).asString().contains("the repository is locked");
   }
 
   @Override
