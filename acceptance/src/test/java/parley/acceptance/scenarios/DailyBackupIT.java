@@ -30,8 +30,10 @@ import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.RealHosts;
 import parley.client.v1.ClientOptions;
 import parley.client.v1.ParleyClient;
+import parley.common.host.BackupControl;
 import parley.common.host.BackupLag;
 import parley.common.host.BackupState;
+import parley.common.host.FileTrees;
 
 /** Runs backups on three hosts with a real restic, from the settings to the loss of every disk. */
 @Tag("operations")
@@ -143,6 +145,69 @@ class DailyBackupIT {
     }
     start();
     document.requireOnEveryHost();
+  }
+
+  @Test
+  void onlyAFaultOfTheCopyCountsAgainstIt() throws Exception {
+    assumeThat(Path.of("/usr/bin/restic")).exists();
+    Path repository = folder.resolve("repository");
+    onHost1("destination", "--same-disk", "local:" + repository);
+    hosts.startSingleHost();
+    PATIENCE.await(
+        "the host has a copy", () -> !BackupLag.read(home(1)).progress().getPruned().isEmpty());
+    hosts.stop(1).orThrow();
+    BackupControl control = new BackupControl(home(1));
+
+    requireSecondDrillLeavesTheFirstAlone();
+    assertThat(control.hasDrillFailed()).isFalse();
+
+    assertThat(drill("RESTIC_PASSWORD=of another repository").await(TIMEOUT).orThrow().output())
+        .contains("The drill has passed.");
+    Path secrets = hosts.conf().resolve("backup.secrets");
+    String stored = Files.readString(secrets);
+    Files.writeString(secrets, "RESTIC_PASSWORD=wrong");
+    assertThat(drill().await(TIMEOUT).errors()).contains("password is wrong");
+    assertThat(control.hasDrillFailed()).as("the copy was not read").isFalse();
+
+    Files.writeString(secrets, stored);
+    FileTrees.delete(repository.resolve("snapshots"));
+    Files.createDirectory(repository.resolve("snapshots"));
+    assertThat(drill().await(TIMEOUT).errors()).contains("no finished copy");
+    assertThat(control.hasDrillFailed()).isTrue();
+  }
+
+  /** The first drill's restic waits at a gate until the second drill has ended. */
+  private void requireSecondDrillLeavesTheFirstAlone() throws Exception {
+    Path gate = folder.resolve("gate");
+    Path restic = Files.createDirectory(folder.resolve("bin")).resolve("restic");
+    Files.writeString(
+        restic,
+        """
+        #!/bin/sh
+        if [ "$3" = restore ]; then
+          touch %1$s
+          while [ -e %1$s ]; do sleep 0.1; done
+        fi
+        PATH=${PATH#*:} exec restic "$@"
+        """
+            .formatted(gate));
+    run("chmod +x " + restic);
+    CommandRun first = drill("PATH=%s:%s".formatted(restic.getParent(), System.getenv("PATH")));
+    PATIENCE.await("the first drill fetches", () -> Files.exists(gate) || !first.isRunning());
+    assertThat(drill().await(TIMEOUT).errors()).contains("another drill is running");
+    Files.delete(gate);
+    assertThat(first.await(TIMEOUT).orThrow().output()).contains("The drill has passed.");
+  }
+
+  private CommandRun drill(String... variables) throws IOException {
+    Stream<String> command =
+        Stream.of(
+            hosts.home(1).resolve("scripts/parley").toString(),
+            "drill",
+            "--conf=" + hosts.conf(),
+            "--data=" + hosts.data(1));
+    return CommandRun.start(
+        hosts.marked(Stream.concat(Stream.of(variables), command).toList()), folder);
   }
 
   private void awaitCopies(long slot) {

@@ -88,7 +88,7 @@ class LostMachineIT {
       assertThat(next.run("echo %s | parley drill %s".formatted(password, PLACE)))
           .contains("keys for " + DOMAIN, "has passed");
       assertThat(next.run(listing)).isEqualTo(before);
-      assertThat(next.file("var/lib/parley")).isEmptyDirectory();
+      assertThat(next.run("ls -A /var/lib/parley")).isEqualTo("drill.lock");
 
       String restore = "echo %s | parley setup --restore %s".formatted(password, PLACE);
       String restored = next.run(restore + " 2>&1");

@@ -39,7 +39,7 @@ public record BackupCopy(
   /** The file that holds the {@link #fields} in a copied folder, one a line. */
   public static final String FILE = "copy.txt";
 
-  /** The file in a work folder that names what a fetched copy has lost, one a line. */
+  /** The file in a work folder that names the faults of a fetched copy, such as lost files. */
   public static final String LOST_FILE = "lost.txt";
 
   /** Orders the copies of one history from old to new, whatever the clocks have shown. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import parley.common.host.PictureFolder;
 import parley.common.terminal.Printable;
 import parley.common.terminal.Terminals;
 import parley.coordinator.supervision.HelperProcess;
+import parley.timelineservice.backup.destination.DestinationFailure.Reason;
 import parley.timelineservice.backup.file.BackupChain;
 import parley.timelineservice.backup.file.FullBackup;
 import parley.timelineservice.backup.file.LogSummary;
@@ -51,6 +53,10 @@ public final class DestinationDataCommand {
   private static final HelperProcess.Limit LIMIT =
       new HelperProcess.Limit(Duration.ofMinutes(2), true);
 
+  /** Outlasts those retries, after which restic skips a pack that a server cannot read. */
+  private static final HelperProcess.Limit SERVER_FETCH_LIMIT =
+      new HelperProcess.Limit(Duration.ofMinutes(20), true);
+
   private final DestinationAddress address = DestinationAddress.of(System.getenv());
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
@@ -63,13 +69,17 @@ public final class DestinationDataCommand {
   private Path work;
 
   private Destination destination() {
+    return destination(LIMIT);
+  }
+
+  private Destination destination(HelperProcess.Limit limit) {
     Path cache = work.resolve("cache");
     return Destination.at(
         address,
         conf,
         work.getParent(),
         cache,
-        program -> new HelperProcess(cache, new CompletableFuture<>()).run(program, LIMIT));
+        program -> new HelperProcess(cache, new CompletableFuture<>()).run(program, limit));
   }
 
   private PrintWriter out() {
@@ -258,7 +268,9 @@ public final class DestinationDataCommand {
         || Files.size(lost) > 0 && !state.isPartial()) {
       out().printf("Fetching the backups up to %s…%n", LogSummary.time(copy.timeMs()));
       FileTrees.delete(fetched());
-      Files.write(lost, destination().fetch(copy, FileTrees.createPrivate(fetched())));
+      Destination source =
+          destination(address.localPath().isPresent() ? LIMIT : SERVER_FETCH_LIMIT);
+      Files.write(lost, source.fetch(copy, FileTrees.createPrivate(fetched())));
       copy.write(fetched());
     }
     List<String> names = Files.readAllLines(lost);
@@ -270,9 +282,29 @@ public final class DestinationDataCommand {
     return work.resolve("fetched");
   }
 
-  /** Restores a copy into a host folder that never runs. */
+  /**
+   * Restores a copy, and leaves its faults in {@link BackupCopy#LOST_FILE}. A failure to reach the
+   * copy is not such a fault, and neither is a time for which it has no state.
+   */
   @Command(name = "drill")
   void drill(@Mixin StateOptions state) throws IOException, InterruptedException {
+    try {
+      restore(state);
+    } catch (IOException | RuntimeException e) {
+      Reason reason = Reason.of(e);
+      if (reason == Reason.DAMAGED || reason == Reason.UNKNOWN && !state.hasTime()) {
+        Files.write(
+            work.resolve(BackupCopy.LOST_FILE),
+            List.of(e.toString()),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.APPEND);
+      }
+      throw e;
+    }
+  }
+
+  /** Restores a copy into a host folder that never runs. */
+  private void restore(StateOptions state) throws IOException, InterruptedException {
     Set<String> lost = new TreeSet<>(fetch(choose(state), state));
     Path folder = fetched().resolve(Destination.BACKUPS);
     BackupChain chain = state.choose(folder, out());

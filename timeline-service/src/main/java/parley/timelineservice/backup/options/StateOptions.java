@@ -89,7 +89,11 @@ public final class StateOptions {
   }
 
   public boolean isGiven() {
-    return untilMs != Long.MAX_VALUE || !history.isEmpty() || partial;
+    return hasTime() || !history.isEmpty() || partial;
+  }
+
+  public boolean hasTime() {
+    return untilMs != Long.MAX_VALUE;
   }
 
   public boolean isPartial() {
@@ -202,8 +206,7 @@ public final class StateOptions {
     }
     long nowMs = System.currentTimeMillis();
     // A time before the newest backup is meant, even if this machine's clock is behind.
-    if (untilMs != Long.MAX_VALUE
-        && untilMs > Math.max(nowMs, histories.get(history).timeMs()) + SECOND_MS) {
+    if (hasTime() && untilMs > Math.max(nowMs, histories.get(history).timeMs()) + SECOND_MS) {
       throw new IOException(
           "--until is %s, which is in the future, so nothing was changed. This machine's time zone is %s, and now is %s. For another zone, add its offset, as in '2030-01-31 14:05+01:00'"
               .formatted(LogSummary.time(untilMs), ZoneId.systemDefault(), LogSummary.time(nowMs)));

@@ -35,7 +35,8 @@ final class DestinationAccess {
   private DestinationAddress address;
 
   /**
-   * Takes a place, or an empty text for none. Credentials in the environment override stored ones.
+   * Takes a place, or an empty text for none. Stored credentials override those of the environment,
+   * which may belong to another repository.
    */
   DestinationAccess(Path home, SetupFiles files, String place, Dialog dialog)
       throws IOException, UserError {
@@ -43,7 +44,9 @@ final class DestinationAccess {
     this.files = files;
     this.dialog = dialog;
     user = new HostUser(files.data());
-    address = DestinationAddress.load(place.strip(), files.conf()).with(System.getenv());
+    address =
+        new DestinationAddress(place.strip(), System.getenv())
+            .with(DestinationAddress.load(place, files.conf()).credentials());
     if (!place.isEmpty() && !DestinationAddress.isValid(address.place())) {
       throw new UserError(
           "'%s' is not a destination; write %s".formatted(address, DestinationAddress.SYNTAX));
@@ -51,7 +54,10 @@ final class DestinationAccess {
     FileTrees.createPrivate(files.data());
   }
 
-  /** Creates the destination if it is new, and proves that the host can write and read there. */
+  /**
+   * Creates the destination if it is new, and proves that the host can write and read there. Only
+   * here can the environment replace stored credentials.
+   */
   void prepare(boolean allowsSameDisk)
       throws IOException, InterruptedException, UserError, ConfigException {
     if (files.config().settings().isTrial()) {
@@ -59,6 +65,7 @@ final class DestinationAccess {
           "this is a trial, which writes to no destination; to keep it, set trial=no in "
               + files.settings());
     }
+    address = address.with(System.getenv());
     if (address.localPath().isPresent()) {
       prepareFolder(address.localPath().get(), allowsSameDisk);
     }

@@ -2,8 +2,11 @@ package parley.client.cli.setup;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -51,10 +54,26 @@ public final class DrillCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, UserError {
     try {
-      drill(SetupFiles.of(folders.conf(), folders.data(), "drill"), spec.commandLine().getOut());
+      drillAlone(SetupFiles.of(folders.conf(), folders.data(), "drill"));
       return ExitCode.OK;
     } catch (ConfigException e) {
       throw new UserError(e.getMessage(), e);
+    }
+  }
+
+  /** All drills use one folder, so that each deletes what an interrupted one has left. */
+  private void drillAlone(SetupFiles files)
+      throws ConfigException, IOException, InterruptedException, UserError {
+    Path lock = FileTrees.createPrivate(files.data()).resolve("drill.lock");
+    try (FileChannel file =
+        FileChannel.open(
+            lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+      new HostUser(files.data()).own(lock);
+      if (file.tryLock() == null) {
+        throw new UserError(
+            "another drill is running in %s; wait until it has ended".formatted(files.data()));
+      }
+      drill(files, spec.commandLine().getOut());
     }
   }
 
@@ -78,8 +97,8 @@ public final class DrillCommand implements Callable<Integer> {
     }
     try {
       boolean hasRestored = destination.tryRun("drill", state.arguments(), work);
-      if (host.isPresent() && (triesNewest || hasLost(work))) {
-        new BackupControl(host.get()).setDrillFailed(!hasRestored || hasLost(work));
+      if (host.isPresent() && (hasLost(work) || hasRestored && triesNewest)) {
+        new BackupControl(host.get()).setDrillFailed(hasLost(work));
       }
       if (!hasRestored) {
         throw new UserError("the drill has failed for the reason above");
