@@ -130,13 +130,14 @@ public final class ClusterProbe implements AutoCloseable {
    * @return empty if no frontend tells the caller. A closed community tells only its members and
    *     operators
    */
-  public Optional<Cluster.History> history(
+  public Optional<ClusterHistory> history(
       Duration within, Function<ServerAddress, String> authorization) {
     GetClusterRequest request = GetClusterRequest.newBuilder().setWithHistory(true).build();
     return askAll(within, authorization, stub -> stub.getCluster(request)).values().stream()
         .filter(answer -> answer.status().isOk() && answer.message().hasHistory())
         .map(answer -> answer.message().getHistory())
-        .min(Comparator.comparingInt(Cluster.History::getSilentHostsCount));
+        .min(Comparator.comparingInt(Cluster.History::getSilentHostsCount))
+        .map(ClusterHistory::of);
   }
 
   private static ClusterStatus.Restore restore(Cluster.Restore restore) {

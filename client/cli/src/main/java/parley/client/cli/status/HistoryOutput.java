@@ -1,15 +1,13 @@
 package parley.client.cli.status;
 
-import com.google.common.base.Ascii;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import parley.client.ClusterHistory;
 import parley.client.cli.shared.Json;
 import parley.common.terminal.Printable;
-import parley.proto.v1.Cluster;
 
 /** Writes the history of a cluster as text or as JSON, the oldest event first. */
 final class HistoryOutput {
@@ -22,20 +20,20 @@ final class HistoryOutput {
 
   private HistoryOutput() {}
 
-  static String text(Cluster.History history, ZoneId zone) {
+  static String text(ClusterHistory history, ZoneId zone) {
     List<String> lines = new ArrayList<>();
-    for (Cluster.PastEvent event : history.getEventsList()) {
+    for (ClusterHistory.Event event : history.events()) {
       lines.add(
           "%s  %-7s  %s"
               .formatted(
-                  TIME.format(time(event).atZone(zone)),
-                  event.getHost() == 0 ? "cluster" : "host " + event.getHost(),
-                  Printable.of(event.getText())));
+                  TIME.format(event.time().atZone(zone)),
+                  event.host() == 0 ? "cluster" : "host " + event.host(),
+                  Printable.of(event.text())));
     }
     if (lines.isEmpty()) {
       lines.add("The hosts remember no event.");
     }
-    for (int host : history.getSilentHostsList()) {
+    for (int host : history.silentHosts()) {
       lines.add(
           "The events of host %d are missing: its timeline service does not answer."
               .formatted(host));
@@ -43,22 +41,17 @@ final class HistoryOutput {
     return String.join(System.lineSeparator(), lines);
   }
 
-  static String json(Cluster.History history) {
+  static String json(ClusterHistory history) {
     return Json.of(
         new HistoryFields(
-            history.getEventsList().stream().map(HistoryOutput::fields).toList(),
-            history.getSilentHostsList()));
+            history.events().stream().map(HistoryOutput::fields).toList(), history.silentHosts()));
   }
 
-  private static EventFields fields(Cluster.PastEvent event) {
+  private static EventFields fields(ClusterHistory.Event event) {
     return new EventFields(
-        time(event).toString(),
-        event.getHost() == 0 ? null : event.getHost(),
-        Ascii.toLowerCase(event.getKind().name()),
-        event.getText());
-  }
-
-  private static Instant time(Cluster.PastEvent event) {
-    return Instant.ofEpochSecond(event.getTime().getSeconds(), event.getTime().getNanos());
+        event.time().toString(),
+        event.host() == 0 ? null : event.host(),
+        event.kind(),
+        event.text());
   }
 }

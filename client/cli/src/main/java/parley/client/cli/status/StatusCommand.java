@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import parley.client.ClusterHistory;
 import parley.client.ClusterProbe;
 import parley.client.ClusterStatus;
 import parley.client.ServerAddress;
@@ -25,7 +26,6 @@ import parley.client.v1.ClientOptions;
 import parley.client.v1.ParleyException;
 import parley.common.config.OperatorKey;
 import parley.common.terminal.Terminals;
-import parley.proto.v1.Cluster;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -118,7 +118,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private int show(ClusterProbe probe, String before) throws IOException, UserError {
     if (history) {
-      Cluster.History past = askHistory(probe);
+      ClusterHistory past = askHistory(probe);
       String text =
           json ? HistoryOutput.json(past) : HistoryOutput.text(past, ZoneId.systemDefault());
       spec.commandLine().getOut().println(before + text);
@@ -139,8 +139,8 @@ public final class StatusCommand implements Callable<Integer> {
     return frontend -> keys.getOrDefault(frontend.toString(), "");
   }
 
-  private Cluster.History askHistory(ClusterProbe probe) throws IOException, UserError {
-    Optional<Cluster.History> found = probe.history(timeout, asOperator());
+  private ClusterHistory askHistory(ClusterProbe probe) throws IOException, UserError {
+    Optional<ClusterHistory> found = probe.history(timeout, asOperator());
     for (String token : TokenFile.ofThisUser().findAll(names)) {
       String authorization = ClientOptions.DEFAULT.withToken(token).authorization();
       found = found.or(() -> probe.history(timeout, frontend -> authorization));
