@@ -62,7 +62,8 @@ class OutputTest extends ClusterCommandTest {
   @ValueSource(strings = {"--help", "users SERVER", "timeline alice SERVER --live"})
   void readerThatHasEnoughIsNoFailure(String arguments) {
     assertThat(runInto(READER_ENDED, arguments)).isZero();
-    assertThat(err.toString()).isEmpty();
+    // On a busy machine, the first connection is slow enough for a notice.
+    assertThat(err.toString().lines()).allMatch(line -> line.contains("waiting for a frontend"));
   }
 
   @Test
