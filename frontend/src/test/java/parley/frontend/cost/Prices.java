@@ -95,6 +95,7 @@ public final class Prices {
     System.out.printf(
         "A home page takes %.2f ms with %,d members, and %.2f ms with %,d.%n",
         median(usual, home, Price::ms), USUAL, median(large, home, Price::ms), LARGE);
+    System.out.printf("Counting and timing a call takes %.1f microseconds.%n", MeterPrice.micros());
     System.out.printf("A ! marks a read above %.0f home pages for each 40 KB.%n%n", BUDGET);
     System.out.printf(
         "%7s %7s %7s %7s %7s %7s%n", "weight", "a day", "usual", "large", "first", "KB");
