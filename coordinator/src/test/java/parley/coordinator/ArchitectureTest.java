@@ -71,6 +71,9 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule noWallClock =
       noClasses()
+          .that()
+          // It dates events for people, and no other clock outlasts a boot.
+          .haveNameNotMatching(".*\\.HistoryFiles\\$Moment")
           .should()
           .callMethod(System.class, "currentTimeMillis")
           .orShould()

@@ -121,6 +121,8 @@ class SlowCallsIT {
         "host %d   The timeline-service ended, and was restarted. It was killed by signal 9"
             .formatted(primary));
 
+    explanation.awaitHistory("host %d   The coordinator started".formatted(standby));
+
     hosts.killFrontend(standby);
     explanation.awaitHistory("host %d   The frontend ended, and was restarted".formatted(standby));
   }

@@ -230,7 +230,13 @@ public final class HostProcess implements Closeable {
           ProcessTable.bootId(),
           ProcessTable.uptimeMillis(),
           "The machine started.");
+      remember("The coordinator started.");
     }
+  }
+
+  /** Marks the starts and stops of the whole host, which no monitor sees. */
+  private void remember(String event) {
+    history.put(HostEvent.Kind.RESTART, "host-" + System.nanoTime(), 0, event);
   }
 
   /** Makes the liveness port answer only while this process's own loop turns. */
@@ -285,7 +291,12 @@ public final class HostProcess implements Closeable {
         supervisor.close();
       }
     }
+    if (kind == ProcessKind.COORDINATOR) {
+      remember("The coordinator was told to stop.");
+    }
     lastWork.run();
+    // A read waits behind the last write.
+    history.read(0).toCompletableFuture().join();
     log.info("The {} has stopped.", kind.label());
     System.err.println(kind.label() + STOPPED);
   }

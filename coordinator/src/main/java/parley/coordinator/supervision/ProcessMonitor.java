@@ -237,9 +237,9 @@ final class ProcessMonitor {
     if (mayHeal.getAsBoolean()) {
       log.warn("Killing the {} (pid {}) and starting it again.", kind.label(), hung);
       deaths.onDeath(kind);
-      remember(
+      start(
+          OptionalLong.of(hung),
           "The %s hung, and was killed and restarted: it %s.".formatted(kind.label(), symptom));
-      start(OptionalLong.of(hung));
       deaths.onExit(kind);
       return true;
     }
@@ -264,9 +264,9 @@ final class ProcessMonitor {
               kind.label(),
               ending,
               pause.isZero() ? "" : " Restarting it in " + pause.toMillis() + " ms.");
-      remember(whyStarted());
+      String why = whyStarted();
       pause(pause);
-      start(OptionalLong.empty());
+      start(OptionalLong.empty(), why);
     } else {
       pause(TURN);
     }
@@ -286,7 +286,10 @@ final class ProcessMonitor {
     }
   }
 
-  private void start(OptionalLong hung) throws InterruptedException {
+  /**
+   * @param event what the history says if the process starts
+   */
+  private void start(OptionalLong hung, String event) throws InterruptedException {
     // Record the start first: this process may end before it hears the result.
     restartBackoff.begun();
     LaunchResult launchResult = launcher.start(kind, hung);
@@ -295,15 +298,12 @@ final class ProcessMonitor {
       turnsWithoutLiveness = 0;
       condition = Condition.UNKNOWN;
       log.info("Started the {}, pid {}.", kind.label(), started.pid());
+      history.put(HostEvent.Kind.RESTART, kind.label() + "-" + System.nanoTime(), 0, event);
     } else if (launchResult instanceof LaunchResult.Running) {
       log.info("The {} was started by another process meanwhile.", kind.label());
     } else if (launchResult instanceof LaunchResult.Failed failed) {
       log.error("The {} could not be started: {}", kind.label(), failed.reason());
     }
-  }
-
-  private void remember(String text) {
-    history.put(HostEvent.Kind.RESTART, kind.label() + "-" + System.nanoTime(), 0, text);
   }
 
   /** A process that this monitor has never seen may have ended with its machine. */

@@ -268,7 +268,7 @@ public final class Frontend implements AutoCloseable {
 
   private CallMeter newMeter(OwnHost ownHost) {
     SlowCalls slowCalls =
-        new SlowCalls(loop, settings.callSlowMs(), links.replicas()::slowDisks, ownHost.history());
+        new SlowCalls(loop, settings.callSlowMs(), links.replicas()::suspects, ownHost.history());
     slowCalls.watchPauses();
     return new CallMeter(loop, links.primary()::absentNanos, slowCalls);
   }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import parley.frontend.loop.FrontendLoop;
 import parley.log.EntryCodec;
@@ -29,6 +30,9 @@ import parley.proto.store.WatchRequest;
 public final class Replicas {
   private static final int TICK_MS = 200;
   private static final int RETRY_MS = 150;
+
+  /** The calls that a silent replica has delayed are answered within this time of its return. */
+  private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final FrontendLoop loop;
   private final int ownHost;
@@ -224,13 +228,25 @@ public final class Replicas {
     return watches.get(host).statusUpdate.getCluster();
   }
 
-  /** Names the hosts that report a slow write to their log, for people; empty if none does. */
-  public String slowDisks() {
-    return hosts.stream()
-        .filter(host -> isAlive(host) && watches.get(host).statusUpdate.getSlowWriteMs() > 0)
-        .sorted()
-        .map(host -> "host " + host)
-        .collect(Collectors.joining(" and "));
+  /**
+   * Names the hosts that may have delayed a call just now, for people: those with a slow write to
+   * their log, and silent ones. Each part begins with a semicolon. Empty if there are none.
+   */
+  public String suspects() {
+    return named(
+            "; slow disk at ",
+            watch -> isAlive(watch.host) && watch.statusUpdate.getSlowWriteMs() > 0)
+        + named("; no answer from ", Watch::wasSilent);
+  }
+
+  private String named(String prefix, Predicate<Watch> isNamed) {
+    String names =
+        hosts.stream()
+            .filter(host -> isNamed.test(watches.get(host)))
+            .sorted()
+            .map(host -> "host " + host)
+            .collect(Collectors.joining(" and "));
+    return names.isEmpty() ? "" : prefix + names;
   }
 
   /** Returns whether some replica has no memory for further users and follows. */
@@ -258,6 +274,7 @@ public final class Replicas {
     private StatusUpdate statusUpdate;
     private boolean gone;
     private long statusNanos;
+    private long suspectUntilNanos = loop.nanoTime();
 
     // Both are in the time of FrontendLoop.responsiveNanos.
     private long heardNanos;
@@ -274,6 +291,9 @@ public final class Replicas {
           new LoopCall<>(loop, LoopCall.AUTOMATIC) {
             @Override
             void onMessage(StatusUpdate message) {
+              if (statusUpdate != null && !isAlive(host)) {
+                suspectUntilNanos = loop.nanoTime() + RECENT_NANOS;
+              }
               statusUpdate = message;
               gone = false;
               statusNanos = loop.nanoTime();
@@ -304,6 +324,10 @@ public final class Replicas {
         call.cancel("the replica is silent");
         reopenSoon();
       }
+    }
+
+    boolean wasSilent() {
+      return !isAlive(host) || loop.nanoTime() - suspectUntilNanos < 0;
     }
 
     long silence() {

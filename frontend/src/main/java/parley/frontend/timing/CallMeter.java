@@ -13,7 +13,7 @@ import parley.frontend.timing.CallTimer.Api;
  */
 public final class CallMeter {
   /** The method of an HTTP request without a route, such as one for a file of the web UI. */
-  public static final String NO_ROUTE = "other";
+  public static final String NO_ROUTE = "(other paths)";
 
   private static final double NANOS_PER_SECOND = 1e9;
 

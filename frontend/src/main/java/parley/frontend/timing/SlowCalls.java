@@ -31,17 +31,17 @@ public final class SlowCalls {
   private static final int REPORT_MS = 1_000;
 
   /** A period ends after so long without a slow call of its cause. */
-  private static final long CALM_NANOS = SECONDS.toNanos(30);
+  private static final long CALM_NANOS = SECONDS.toNanos(3);
 
   private final FrontendLoop loop;
   private final long slowNanos;
-  private final Supplier<String> slowDisks;
+  private final Supplier<String> suspects;
   private final HostHistory history;
   private final Map<Wait, Period> periods = new EnumMap<>(Wait.class);
   private final Counter count =
       Counter.builder()
           .name("parley_slow_calls_total")
-          .help("Calls that took call.slow.ms or longer, by their longest wait.")
+          .help("Calls that took call.slow.ms or longer, by their longest wait; and such pauses.")
           .labelNames("cause")
           .withoutExemplars()
           .build();
@@ -51,12 +51,12 @@ public final class SlowCalls {
 
   /**
    * @param slowMs a call is slow if it takes at least so long
-   * @param slowDisks names the hosts whose disks are slow now; empty if there are none
+   * @param suspects names the hosts that are slow or silent now, as the end of a sentence
    */
-  public SlowCalls(FrontendLoop loop, int slowMs, Supplier<String> slowDisks, HostHistory history) {
+  public SlowCalls(FrontendLoop loop, int slowMs, Supplier<String> suspects, HostHistory history) {
     this.loop = loop;
     this.slowNanos = MILLISECONDS.toNanos(slowMs);
-    this.slowDisks = slowDisks;
+    this.suspects = suspects;
     this.history = history;
     for (Wait cause : Wait.values()) {
       count.initLabelValues(label(cause));
@@ -77,6 +77,7 @@ public final class SlowCalls {
     pausesNanos += nanos;
     if (isSlow(nanos)) {
       LOG.warn("This JVM has paused for {} ms.", NANOSECONDS.toMillis(nanos));
+      count.labelValues(label(Wait.PAUSE)).inc();
       period(Wait.PAUSE, loop.nanoTime() - nanos).addPause(nanos);
     }
   }
@@ -122,7 +123,7 @@ public final class SlowCalls {
     private long calls;
     private long longestNanos;
     private String slowest = "";
-    private long longestPauseNanos;
+    private long pausedNanos;
     private long unlogged;
     private long nextLineNanos = loop.nanoTime();
     private boolean isSaved = true;
@@ -136,7 +137,7 @@ public final class SlowCalls {
       calls++;
       if (call.totalNanos() > longestNanos) {
         longestNanos = call.totalNanos();
-        slowest = "%s took %s%s".formatted(call.method(), seconds(longestNanos), disks());
+        slowest = "%s took %s%s".formatted(call.method(), seconds(longestNanos), suspects());
       }
       if (loop.nanoTime() - nextLineNanos < 0) {
         unlogged++;
@@ -147,7 +148,7 @@ public final class SlowCalls {
     }
 
     void addPause(long nanos) {
-      longestPauseNanos = Math.max(longestPauseNanos, nanos);
+      pausedNanos += nanos;
       onChanged();
     }
 
@@ -162,15 +163,14 @@ public final class SlowCalls {
               .filter(wait -> NANOSECONDS.toMillis(call.waitedNanos(wait)) > 0)
               .map(wait -> NANOSECONDS.toMillis(call.waitedNanos(wait)) + " ms for " + wait.words)
               .collect(joining(", ")),
-          disks(),
+          suspects(),
           unlogged == 0 ? "" : " Not logged before, with the same cause: " + unlogged + ".");
       unlogged = 0;
       nextLineNanos = loop.nanoTime() + MILLISECONDS.toNanos(REPORT_MS);
     }
 
-    private String disks() {
-      String hosts = cause.needsDisks() ? slowDisks.get() : "";
-      return hosts.isEmpty() ? "" : "; slow disk at " + hosts;
+    private String suspects() {
+      return cause.dependsOnHosts() ? suspects.get() : "";
     }
 
     private void onChanged() {
@@ -189,14 +189,18 @@ public final class SlowCalls {
 
     private String text() {
       String length = seconds(endNanos - startNanos);
+      String paused =
+          pausedNanos == 0
+              ? ""
+              : "The frontend's JVM paused for %s. ".formatted(seconds(pausedNanos));
       if (calls == 0) {
-        return "The frontend's JVM paused, for up to %s at a time."
-            .formatted(seconds(longestPauseNanos));
+        return paused.strip();
       }
-      return calls == 1
-          ? "1 slow call waited for %s: %s.".formatted(cause.words, slowest)
-          : "%d slow calls in %s waited for %s. The slowest: %s."
-              .formatted(calls, length, cause.words, slowest);
+      return paused
+          + (calls == 1
+              ? "1 slow call waited for %s: %s.".formatted(cause.words, slowest)
+              : "%d slow calls in %s waited for %s. The slowest: %s."
+                  .formatted(calls, length, cause.words, slowest));
     }
   }
 }

@@ -26,10 +26,10 @@ public enum Wait {
   }
 
   boolean needsPrimary() {
-    return this == READ_CONFIRMATION || needsDisks();
+    return this == READ_CONFIRMATION || this == REPLICA_LAG || this == COMMIT;
   }
 
-  boolean needsDisks() {
-    return this == COMMIT || this == REPLICA_LAG;
+  boolean dependsOnHosts() {
+    return needsPrimary() || this == PRIMARY || this == REPLICA;
   }
 }

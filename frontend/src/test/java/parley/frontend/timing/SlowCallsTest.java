@@ -73,7 +73,7 @@ class SlowCallsTest {
             count("hw2", "Login", "ok") + "1\n",
             count("http", "GET /v1/users/{name}", "ok") + "1\n",
             count("mastodon", "GET /api/v1/accounts/lookup", "refused") + "1\n",
-            count("http", "other", "refused") + "1\n")
+            count("http", "(other paths)", "refused") + "1\n")
         .doesNotContain("GetUser", "nobody", "ann-", "/ann", "bob");
   }
 
@@ -88,6 +88,18 @@ class SlowCallsTest {
     assertThat(lastLine())
         .isEqualTo("Slow call: CreatePost (grpc, ok) took 900 ms: 900 ms for the commit.");
     assertThat(metrics()).contains("parley_slow_calls_total{cause=\"commit\"} 1.0\n");
+  }
+
+  @Test
+  void silentHostIsNamed() {
+    store.holdCommits();
+    store.stop(3);
+    Future<?> post = client.beginPost("ann", "one", "1");
+    advance(Duration.ofSeconds(2));
+    store.release();
+    finished(post);
+
+    assertThat(lastLine()).endsWith(" ms for the commit; no answer from host 3.");
   }
 
   @Test
@@ -198,7 +210,7 @@ class SlowCallsTest {
     settle();
 
     assertThat(browser.get("/metrics", "x-forwarded-for", "192.0.2.1").body())
-        .contains(count("http", "other", "failed"), "parley_slow_calls_total{")
+        .contains(count("http", "(other paths)", "failed"), "parley_slow_calls_total{")
         .doesNotContain("CreateUser");
     assertThat(metrics()).contains("CreateUser");
   }

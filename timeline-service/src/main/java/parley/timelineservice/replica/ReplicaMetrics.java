@@ -125,7 +125,7 @@ public final class ReplicaMetrics {
     START("the cluster has just started"),
     CONNECTION("host %d stopped or lost its network connection"),
     SILENCE("host %d had been silent"),
-    AGAIN("it was primary before, and another host had asked for votes");
+    AGAIN("it was primary before, and had lost its majority or met another candidate");
 
     private final String words;
 

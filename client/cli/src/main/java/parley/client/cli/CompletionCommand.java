@@ -38,7 +38,19 @@ final class CompletionCommand implements Callable<Integer> {
   private static final String COMMAND_FIRST =
       "[[ \"\\${COMP_WORDS[*]} \" == \"\\${COMP_WORDS[0]} \\${$1[*]} \"* ]]";
 
+  private enum Shell {
+    BASH,
+    ZSH
+  }
+
   @CommandLine.Spec private CommandSpec spec;
+
+  @SuppressWarnings("UnusedVariable") // People type it, as other programs need it.
+  @CommandLine.Parameters(
+      arity = "0..1",
+      paramLabel = "SHELL",
+      description = "bash or zsh. One script serves both.")
+  private Shell shell;
 
   @Override
   public Integer call() throws ClassNotFoundException {

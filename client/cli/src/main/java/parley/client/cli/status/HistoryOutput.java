@@ -35,7 +35,7 @@ final class HistoryOutput {
     }
     for (int host : history.silentHosts()) {
       lines.add(
-          "The events of host %d are missing: its timeline service does not answer."
+          "The events of host %d are missing: it is down, or its timeline service does not answer."
               .formatted(host));
     }
     return String.join(System.lineSeparator(), lines);
