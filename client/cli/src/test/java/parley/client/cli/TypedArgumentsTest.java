@@ -57,8 +57,12 @@ class TypedArgumentsTest {
     return Stream.of(HelpTest.commands())
         .map(name ->
             spec(name).positionalParameters().stream()
-                .map(it -> it.isMultiValue() ? " 7 7" : it.type().isEnum() ? " add" : " 7")
+                .map(it -> it.isMultiValue() ? " 7 7" : " " + example(it.type()))
                 .collect(Collectors.joining("", name, "")));
+  }
+
+  private static Object example(Class<?> type) {
+    return type.isEnum() ? type.getEnumConstants()[0] : 7;
   }
 
   static Stream<String> commandsWithText() {
