@@ -57,7 +57,8 @@ final class StandIns {
     // Each jar costs a JVM time at its start, and so does a compiler.
     String needed =
         Stream.of(all.split(":"))
-            .filter(path -> path.matches(".*/(.*classes|(parley|slf4j|logback)[^/]*)/?"))
+            .filter(path ->
+                path.matches(".*/(.*classes|(parley|slf4j|logback|guava|protobuf-java)[^/]*)/?"))
             .collect(Collectors.joining(":"));
     return new Installation(
         Path.of("..").toRealPath(),
