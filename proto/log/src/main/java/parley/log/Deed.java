@@ -7,7 +7,8 @@ import parley.proto.store.Mark.Sender;
  * the commands that exist, and the entries with a deed are the log of what they did.
  *
  * @param by the name of an administrator, or {@link #host}; empty for {@link #NONE}
- * @param rule the number of the rule that is the reason, from 1; 0 for none
+ * @param rule the number of the rule that is the reason, from 1; 0 for none. Unlike a text, a
+ *     number leaves nothing to erase.
  * @param timeMs as in {@link Command.Post}
  */
 public record Deed(String by, int rule, long timeMs) {

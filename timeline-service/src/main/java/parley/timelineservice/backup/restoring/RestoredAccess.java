@@ -59,6 +59,7 @@ public record RestoredAccess(boolean keepsSignIns, Restriction restriction) {
     long id = done.idAfter(header, raises);
     storage.changeBackupId(id);
     if (raises) {
+      // This comes first, because an older format may lack the commands that close a community.
       // The backup itself is the way back, so the hosts need none before they serve (R18).
       replay.append(List.of(new Entry(0, 0, new Command.RaiseFormat(EntryCodec.FLOOR_FORMAT))));
     }
