@@ -239,8 +239,8 @@ class MastodonApiTest extends MastodonTest {
     String link = fieldsOfEach(found.get("links"), "rel", "href").get(0);
     assertThat(link).contains("/ns/schema/2.0 " + origin + "/");
     JsonElement info = json("", "GET " + link.substring(link.indexOf(origin) + origin.length()));
-    assertThat(fields(info, "software.name", "metadata.upstream.name"))
-        .isEqualTo("parley mastodon");
+    assertThat(fields(info, "software.name", "software.version"))
+        .isEqualTo("mastodon 4.2.0 (compatible; Parley)");
   }
 
   @ParameterizedTest

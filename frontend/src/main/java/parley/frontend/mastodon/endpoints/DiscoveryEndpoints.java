@@ -45,13 +45,14 @@ final class DiscoveryEndpoints {
     return Response.json(
         object(
             "version", "2.0",
-            "software", object("name", "parley", "version", version(cluster)),
+            // Apps choose their features by this name. For a name that it does not know, Phanpy
+            // hides the editing of descriptions, and turns a list's `exclusive` off with each edit.
+            "software", object("name", "mastodon", "version", InstanceEndpoints.VERSION),
             "protocols", List.of(),
             "services", object("inbound", List.of(), "outbound", List.of()),
             "openRegistrations", InstanceEndpoints.takesSignUps(community),
             "usage", usage,
-            // Tells apps that do not know Parley to treat it like Mastodon.
-            "metadata", object("upstream", object("name", "mastodon"))));
+            "metadata", object("parley", object("version", version(cluster)))));
   }
 
   private static String version(Cluster cluster) {

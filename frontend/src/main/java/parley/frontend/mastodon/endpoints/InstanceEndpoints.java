@@ -47,7 +47,7 @@ final class InstanceEndpoints {
    * Apps read the version first, to learn which calls they may make. Mastodon.py reads only its
    * numbers.
    */
-  private static final String VERSION = "4.2.0 (compatible; Parley)";
+  static final String VERSION = "4.2.0 (compatible; Parley)";
 
   private static final Text ABOUT = Text.of("Follow people, and read what they write.");
 
