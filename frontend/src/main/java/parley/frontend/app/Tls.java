@@ -68,10 +68,8 @@ public record Tls(
           "People on other machines can't sign in, unless a proxy on this host adds HTTPS: set up"
               + " HTTPS, or set web.plaintext=yes in parley.conf for a network that you trust.");
     }
-    if (stores instanceof InsecureChannelCredentials) {
-      warnings.add(
-          "The hosts have no cluster key, so anybody who reaches their ports can read all posts:"
-              + " make one with: parley certs");
+    if (keyMode != KeyMode.KEYED) {
+      warnings.add("The hosts have " + keyMode.notice() + ".");
     }
     return warnings;
   }

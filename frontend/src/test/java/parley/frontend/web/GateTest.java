@@ -824,9 +824,9 @@ class GateTest {
     ParleyClient member = cluster.parleyClient(1, "Bearer " + store.signUp("ann"));
     assertThat(member.call(ParleyGrpc.getGetCommunityMethod(), "").getWarningsList()).isEmpty();
     assertThat(cluster.operator(1).call(ParleyGrpc.getGetCommunityMethod(), "").getWarningsList())
-        .satisfiesExactly(
-            first -> assertThat(first).contains("can't sign in", "web.plaintext=yes"),
-            second -> assertThat(second).contains("no cluster key", "parley certs"));
+        .singleElement()
+        .asString()
+        .contains("can't sign in", "web.plaintext=yes");
   }
 
   @Test

@@ -82,6 +82,11 @@ class PublicHostsTest {
       user.call(getCreateUserMethod(), "name: 'ann' password: 'long enough'");
       assertThat(user.call(getGetClusterMethod(), "").getKeyNotice())
           .contains("every user of this machine");
+      assertThat(
+              laboratory.operator(1).call(ParleyGrpc.getGetCommunityMethod(), "").getWarningsList())
+          .last()
+          .asString()
+          .contains("every user of this machine", "parley certs");
     }
   }
 
