@@ -33,20 +33,9 @@ public final class Crowd implements Audience {
    * @param https makes the tabs use TLS and HTTP/2
    */
   public static Crowd ofTabs(
-      Frontends frontends, Optional<Https> https, List<Login> members, DeliveryLog log)
-      throws IOException {
-    Tab.Release release = frontends.describe("keepsInbox") ? Tab.Release.CURRENT : Tab.Release.R1_4;
+      Frontends frontends, Optional<Https> https, List<Login> members, DeliveryLog log) {
     Crowd crowd = new Crowd(new Dialer(frontends, https));
-    return crowd.fill(
-        members, n -> new Tab(n, members.get(n), crowd.dialer, log, crowd.totals, release));
-  }
-
-  /** Creates a plaintext tab of release 1.3 for each member. These all reconnect at once. */
-  public static Crowd ofOldTabs(Frontends frontends, List<Login> members, DeliveryLog log) {
-    Crowd crowd = new Crowd(new Dialer(frontends, Optional.empty()));
-    return crowd.fill(
-        members,
-        n -> new Tab(n, members.get(n), crowd.dialer, log, crowd.totals, Tab.Release.R1_3));
+    return crowd.fill(members, n -> new Tab(n, members.get(n), crowd.dialer, log, crowd.totals));
   }
 
   /** Creates a Mastodon app for each member. */

@@ -1,10 +1,6 @@
 package parley.acceptance.online;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.Proxy;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import parley.acceptance.cluster.LocalCluster;
 import parley.client.ServerAddress;
@@ -55,14 +51,6 @@ public final class Frontends {
 
   boolean shareAddress() {
     return shareAddress;
-  }
-
-  /** Returns whether the hosts' OpenAPI document has this name, and so whether they know it. */
-  boolean describe(String name) throws IOException {
-    URI document = URI.create("http://" + web(1) + "/openapi.json");
-    try (InputStream in = document.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains('"' + name + '"');
-    }
   }
 
   /**

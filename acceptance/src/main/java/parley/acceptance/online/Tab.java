@@ -38,17 +38,6 @@ final class Tab extends StreamClient {
   /** By host: the cursor of the latest successful preflight. */
   private final String[] preflighted = new String[LocalCluster.COUNT + 1];
 
-  /** The newest behavior that a tab has. */
-  enum Release {
-    /** Reconnects at once. */
-    R1_3,
-    /** Obeys {@code retry}. */
-    R1_4,
-    /** Also keeps its inbox, and checks a host that is late. */
-    CURRENT
-  }
-
-  private final Release release;
   private boolean keepsInbox;
   private String cursor = "";
   private String unread = "";
@@ -64,9 +53,8 @@ final class Tab extends StreamClient {
   /** The latest check of this attempt; null if it has had none. */
   private HostCheck check;
 
-  Tab(int number, Login login, Dialer dialer, DeliveryLog log, Totals totals, Release release) {
+  Tab(int number, Login login, Dialer dialer, DeliveryLog log, Totals totals) {
     super(number, login, dialer, log, totals);
-    this.release = release;
   }
 
   @Override
@@ -81,7 +69,7 @@ final class Tab extends StreamClient {
     isAnswered = false;
     boolean isPatient = isInCrowd() || timeouts >= 2;
     setTimeout(isPatient ? BUSY_ANSWER_S : HostOrder.ANSWER_S);
-    lateMs = isPatient || release != Release.CURRENT ? 0 : LATE_OPENING_MS;
+    lateMs = isPatient ? 0 : LATE_OPENING_MS;
     noteLife();
     check = null;
   }
@@ -146,9 +134,7 @@ final class Tab extends StreamClient {
       headers.put("accept", "text/event-stream");
       headers.put("authorization", "Bearer " + login.token());
       headers.put("parley-features", "groups");
-      if (release == Release.CURRENT) {
-        headers.put("parley-heartbeat", "frequent");
-      }
+      headers.put("parley-heartbeat", "frequent");
     }
     connection.send(
         isInPreflight ? "OPTIONS" : "GET",
@@ -213,7 +199,7 @@ final class Tab extends StreamClient {
   private void onEvent(String event) {
     if (event.startsWith(RETRY)) {
       int end = event.indexOf('\n');
-      retryMs = release == Release.R1_3 ? 0 : Integer.parseInt(event, RETRY.length(), end, 10);
+      retryMs = Integer.parseInt(event, RETRY.length(), end, 10);
       onEvent(event.substring(end + 1));
     } else if (event.startsWith("event: lost\n")) {
       stop();
@@ -227,7 +213,7 @@ final class Tab extends StreamClient {
         cursor = event.substring(ID.length(), event.indexOf('\n'));
         log.received(number, event);
       } else if (event.startsWith("event: inbox\n")) {
-        keepsInbox = release == Release.CURRENT;
+        keepsInbox = true;
         markComplete();
       }
     }

@@ -50,8 +50,6 @@ public final class Online {
     /** Tabs with HTTPS, which open and resume at one host that has just started. */
     RESTART(5),
     ONE_ADDRESS(5),
-    /** Tabs that still run release 1.3. */
-    OLD_TABS(15),
     APPS(15),
     /** Each client has threads of its own, so one JVM holds far fewer. */
     LIBRARY(1),
@@ -165,7 +163,6 @@ public final class Online {
     figures.note("background work at the start, cores", Testbed.settle(hosts, SETTLING_S_MAX));
     try (Audience audience =
             switch (row) {
-              case OLD_TABS -> Crowd.ofOldTabs(frontends, members, log);
               case APPS -> Crowd.ofApps(frontends, members, log);
               case LIBRARY -> new Subscribers(hosts, members, log);
               default -> Crowd.ofTabs(frontends, https, members, log);
