@@ -30,7 +30,7 @@
     <!-- For the API and the library, which run inside other people's programs. -->
     <library.release>17</library.release>
     <!-- The release: the version of all jars and packages. Maven accepts only this name for it. -->
-    <revision>1.5</revision>
+    <revision>1.6</revision>
     <!-- Only for make lint, so that a new JDK's warnings never stop a user's build. -->
     <parley.failOnWarning>true</parley.failOnWarning>
     <!-- scripts/distribution puts all jars here; scripts/ starts from it. -->
