@@ -118,6 +118,8 @@ class ClosedCommunityTest extends ClusterCommandTest {
     assertThat(run("status --json").out())
         .contains("\"primary\":1", "\"role\":\"standby\"")
         .doesNotContain("users", "epoch");
+    assertThat(lines("status --json --server " + other.address()).getFirst())
+        .startsWith("{\"primary\":1,");
   }
 
   @Test

@@ -42,6 +42,15 @@ class StatusCommandTest extends ClusterCommandTest {
   }
 
   @Test
+  void standbyAloneNamesThePrimary() {
+    assertThat(String.join("\n", lines("status --server " + other.address())))
+        .containsPattern("2 +" + second + " +standby")
+        .containsPattern("1 +" + store.addresses().get(1).getHostString() + " +primary");
+    store.stop(1);
+    CommandRun.soon().until(() -> run("status --server " + other.address()).exitCode() == 1);
+  }
+
+  @Test
   void hostsAndPortsComeFromTheConfiguration() throws Exception {
     Files.writeString(folder.resolve("zoo.cfg"), "server.1=" + first + ":2888:3888\n");
     Files.writeString(

@@ -80,6 +80,20 @@ public final class ClusterProbe implements AutoCloseable {
    * @param authorization returns the header of this name for a frontend; empty for none
    */
   public ClusterStatus status(Duration within, Function<ServerAddress, String> authorization) {
+    return status(within, authorization, false);
+  }
+
+  /**
+   * Does the same as {@link #status(Duration, Function)}. If the primary is on none of this probe's
+   * hosts, adds its host as the others report it.
+   */
+  public ClusterStatus statusWithPrimary(
+      Duration within, Function<ServerAddress, String> authorization) {
+    return status(within, authorization, true);
+  }
+
+  private ClusterStatus status(
+      Duration within, Function<ServerAddress, String> authorization, boolean withPrimary) {
     Map<ServerAddress, Answer<Cluster>> answers =
         askAll(
             within, authorization, stub -> stub.getCluster(GetClusterRequest.getDefaultInstance()));
@@ -95,6 +109,15 @@ public final class ClusterProbe implements AutoCloseable {
             answer.status().isOk()
                 ? ofItself(frontend, answer.message(), views.get(0))
                 : ofOthers(frontend, words(frontend, answer, within), views)));
+    if (withPrimary) {
+      primary(views)
+          .filter(primary -> hosts.stream().noneMatch(host -> host.id() == primary.getId()))
+          .ifPresent(primary -> {
+            // All frontends of a cluster use the same port.
+            var frontend = new ServerAddress(primary.getAddress(), hosts.get(0).frontend().port());
+            hosts.add(host(frontend, primary, primary.getProblem(), Optional.empty()));
+          });
+    }
     return new ClusterStatus(
         hosts,
         views.stream().mapToLong(Cluster::getUsers).max().orElse(0),
@@ -181,6 +204,7 @@ public final class ClusterProbe implements AutoCloseable {
         status.hosts().stream()
             .filter(host -> !host.problem().startsWith(SILENT))
             .map(ClusterStatus.Host::frontend)
+            .filter(frontends::containsKey)
             .toList();
     return ask(
             asked,
@@ -323,6 +347,13 @@ public final class ClusterProbe implements AutoCloseable {
         joining.hasSecondsLeft()
             ? Optional.of(Duration.ofSeconds(joining.getSecondsLeft()))
             : Optional.empty());
+  }
+
+  private static Optional<Cluster.Host> primary(List<Cluster> views) {
+    return views.stream()
+        .flatMap(view -> view.getHostsList().stream())
+        .filter(host -> host.getServing() && !host.getAddress().isEmpty())
+        .max(Comparator.comparingLong(Cluster.Host::getEpoch));
   }
 
   private static Optional<Cluster.Host> find(Cluster view, int id) {

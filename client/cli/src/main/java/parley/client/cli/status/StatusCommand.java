@@ -167,7 +167,7 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private ClusterStatus askAs(ClusterProbe probe, Function<ServerAddress, String> authorization) {
-    ClusterStatus status = probe.status(timeout, authorization);
+    ClusterStatus status = probe.statusWithPrimary(timeout, authorization);
     List<String> notices = new ArrayList<>(status.notices());
     target.unfinishedMove().ifPresent(notices::add);
     if (probe.lacksAdministrator(
