@@ -199,14 +199,18 @@ final class RegistryWatch implements AutoCloseable {
       return System.nanoTime() - startedAt < FIRST_ANSWER.toNanos()
           ? null
           : new FrontendList.Nothing(
-              "no %s is known yet: ZooKeeper at %s does not answer"
-                  .formatted(target.service(), target.connectString()));
+              "no frontend is known yet: ZooKeeper at %s does not answer; check that it runs there"
+                  .formatted(target.connectString()));
     }
     List<ServerAddress> unlocated = known.unlocated();
     if (unlocated.isEmpty()) {
+      String advice =
+          target.path().equals(ZkTarget.FRONTENDS)
+              ? "check that the hosts are running"
+              : "use the path " + ZkTarget.FRONTENDS;
       return new FrontendList.Nothing(
-          "no %s is registered under %s in ZooKeeper at %s: are the hosts running?"
-              .formatted(target.service(), target.path(), target.connectString()));
+          "no frontend is registered under %s in ZooKeeper at %s; %s"
+              .formatted(target.path(), target.connectString(), advice));
     }
     return new FrontendList.Nothing(
         "none of the host names registered under %s can be resolved here: %s"

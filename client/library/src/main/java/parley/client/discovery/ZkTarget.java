@@ -14,8 +14,9 @@ import parley.client.ServerAddress;
  */
 record ZkTarget(List<ServerAddress> zooKeepers, String path) {
   static final String SCHEME = "zk";
+  static final String FRONTENDS = "/parley/services/frontend";
 
-  private static final String EXAMPLE = "zk:///host1:2181,host2:2181/parley/services/frontend";
+  private static final String EXAMPLE = "zk://host1,host2,host3" + FRONTENDS;
   private static final int ZOOKEEPER_PORT = 2181;
   private static final Pattern HOST = Pattern.compile("[\\w.:-]+");
   private static final Pattern PATH = Pattern.compile("(/(?!\\.{1,2}(/|$))[\\w.~-]+)+");
@@ -26,6 +27,9 @@ record ZkTarget(List<ServerAddress> zooKeepers, String path) {
       if (!HOST.matcher(zooKeeper.host()).matches()) {
         throw new IllegalArgumentException("'" + zooKeeper.host() + "' is not a host name");
       }
+    }
+    if (path.isEmpty()) {
+      throw new IllegalArgumentException("it has no path after ZooKeeper's hosts");
     }
     if (!PATH.matcher(path).matches()) {
       throw new IllegalArgumentException("'" + path + "' is not the path of a znode");
@@ -42,9 +46,12 @@ record ZkTarget(List<ServerAddress> zooKeepers, String path) {
       String servers = target.getAuthority();
       String path = target.getPath();
       if (servers == null) {
+        if (FRONTENDS.equals(path)) {
+          throw new IllegalArgumentException("it names no ZooKeeper host before the path");
+        }
         int end = path == null ? -1 : path.indexOf('/', 1);
         if (end < 0) {
-          throw new IllegalArgumentException("ZooKeeper's servers or the path are missing");
+          throw new IllegalArgumentException("it needs both ZooKeeper's hosts and a path");
         }
         servers = path.substring(1, end);
         path = path.substring(end);

@@ -173,8 +173,12 @@ class ZkNameResolverTest {
     registry.start();
     awaitFailure(
         channel,
-        "no frontend is registered under %s in ZooKeeper at %s:2181"
+        "no frontend is registered under %s in ZooKeeper at %s:2181; check that the hosts are running"
             .formatted(TestRegistry.PATH, registry.address()));
+    awaitFailure(
+        channel("zk://" + registry.address() + "/parley/services/nope"),
+        "no frontend is registered under /parley/services/nope in ZooKeeper at %s:2181; use the path %s"
+            .formatted(registry.address(), TestRegistry.PATH));
 
     registry.register(1, new ServerAddress("no-such-host.invalid", 3055));
     awaitFailure(channel, "resolved here: no-such-host.invalid:3055");

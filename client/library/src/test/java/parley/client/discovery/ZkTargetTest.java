@@ -56,8 +56,7 @@ class ZkTargetTest {
     assertThatThrownBy(() -> ZkTarget.parse(URI.create(text)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("the target '" + text + "' cannot be used: ")
-        .hasMessageEndingWith(
-            "; write it like zk:///host1:2181,host2:2181/parley/services/frontend");
+        .hasMessageEndingWith("; write it like zk://host1,host2,host3/parley/services/frontend");
   }
 
   @Test
@@ -66,5 +65,9 @@ class ZkTargetTest {
         .hasMessageContaining("'b:port' is not host:port: 'port' is not a number");
     assertThatThrownBy(() -> ZkTarget.parse(URI.create("zk:///a:1/p//q")))
         .hasMessageContaining("'/p//q' is not the path of a znode");
+    assertThatThrownBy(() -> ZkTarget.parse(URI.create("zk:///parley/services/frontend")))
+        .hasMessageContaining("it names no ZooKeeper host");
+    assertThatThrownBy(() -> ZkTarget.parse(URI.create("zk://a")))
+        .hasMessageContaining("it has no path");
   }
 }
