@@ -7,6 +7,7 @@ import io.grpc.Status;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 import parley.client.FrontendProxy;
+import parley.client.discovery.TestRegistry;
 import parley.proto.store.HostEvent;
 import picocli.CommandLine;
 
@@ -81,6 +82,28 @@ class StatusCommandTest extends ClusterCommandTest {
         .contains(
             store.addresses().get(1).getHostString(), store.addresses().get(2).getHostString());
     run("status --server zk:///here").assertSays(2, "--server: ", "zk:///here");
+  }
+
+  @Test
+  void checkAndWaitFindFrontendsInZooKeeper() throws Exception {
+    // The registered frontend names its host by the address of the timeline service.
+    String host = store.addresses().get(1).getHostString();
+    try (TestRegistry registry = TestRegistry.in(folder);
+        FrontendProxy registered = new FrontendProxy(host, InsecureServerCredentials.create())) {
+      registered.passTo(cluster.port(1));
+      registry.start();
+      String server = " --server " + registry.target();
+      CommandRun waiting = start("wait --timeout 120" + server);
+
+      CommandRun check = run("check" + server);
+      assertThat(check.out()).startsWith("PARLEY CRITICAL - no frontend is registered");
+      assertThat(check.exitCode()).isEqualTo(2);
+      run("wait --timeout 0.1" + server).assertSays(4, "no frontend is registered");
+
+      registry.register(1, registered.address());
+      assertThat(waiting.exitCode()).isZero();
+      assertThat(run("check" + server).out()).startsWith("PARLEY OK - ");
+    }
   }
 
   @Test

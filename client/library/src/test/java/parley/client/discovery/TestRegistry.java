@@ -31,7 +31,7 @@ import parley.coordinator.zookeeper.ZooKeeperClient;
  * Runs the registry as hosts do: in their own ZooKeeper peer, at a loopback address of its own. An
  * entry exists as long as its session.
  */
-final class TestRegistry implements AutoCloseable {
+public final class TestRegistry implements AutoCloseable {
   static final String PATH = "/parley/services/frontend";
 
   private static final Duration SOON = Duration.ofSeconds(30);
@@ -50,7 +50,7 @@ final class TestRegistry implements AutoCloseable {
   }
 
   /** Creates a registry, and does not start it. */
-  static TestRegistry in(Path folder) throws Exception {
+  public static TestRegistry in(Path folder) throws Exception {
     ThreadLocalRandom random = ThreadLocalRandom.current();
     String address = "127.%d.%d.1".formatted(random.nextInt(1, 255), random.nextInt(256));
     Path conf = Files.createDirectories(folder.resolve("conf"));
@@ -65,12 +65,12 @@ final class TestRegistry implements AutoCloseable {
     return address;
   }
 
-  String target() {
+  public String target() {
     return "zk:///" + address + ":2181" + PATH;
   }
 
   /** Starts ZooKeeper with its old data, and waits until it serves. */
-  void start() throws Exception {
+  public void start() throws Exception {
     HostFolder host = HostFolder.of(folder, 1);
     host.create();
     peer = new EnsemblePeer(config, config.host(1), host, fatal::add);
@@ -92,7 +92,7 @@ final class TestRegistry implements AutoCloseable {
    * Registers a frontend of a host in a session of its own, as the frontend's process does. Waits
    * until the entry exists.
    */
-  void register(int host, ServerAddress frontend) throws Exception {
+  public void register(int host, ServerAddress frontend) throws Exception {
     HostFolder own = HostFolder.of(folder, host);
     own.create();
     ZooKeeperClient session =

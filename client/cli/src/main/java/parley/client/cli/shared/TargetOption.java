@@ -33,8 +33,8 @@ public final class TargetOption {
       names = "--server",
       paramLabel = "TARGET",
       description =
-          "The frontends: HOST[:PORT],… (default port 3055). Except for check and wait,"
-              + " also zk://HOST:2181,…/parley/services/frontend. "
+          "The frontends: HOST[:PORT],… (default port 3055), or"
+              + " zk://HOST:2181,…/parley/services/frontend. "
               + DefaultCluster.HELP)
   private String server;
 
@@ -73,28 +73,19 @@ public final class TargetOption {
   }
 
   /**
-   * Returns the frontends, for a command that asks each of them.
+   * Returns the frontends, for a command that asks each of them. Looks up a target such as {@code
+   * zk://…}.
    *
+   * @throws ParleyException if the lookup finds no frontend
    * @throws UserError if the configuration or the environment can't be used
    */
-  public List<ServerAddress> addresses() throws UserError {
-    try {
-      return ServerAddress.parseList(readableTarget(), tls.port());
-    } catch (IllegalArgumentException e) {
-      throw unusable(e);
-    }
-  }
-
-  /** Does the same as {@link #addresses}, and also looks up a target such as {@code zk://…}. */
   public List<ServerAddress> discover(Duration timeout)
       throws InterruptedException, ParleyException, UserError {
     String text = readableTarget();
-    if (ServerAddress.isList(text)) {
-      return addresses();
-    }
     try {
-      return Frontends.find(
-          text, ClientOptions.DEFAULT.withTrust(trust()).withCallTimeout(timeout));
+      return ServerAddress.isList(text)
+          ? ServerAddress.parseList(text, tls.port())
+          : Frontends.find(text, ClientOptions.DEFAULT.withTrust(trust()).withCallTimeout(timeout));
     } catch (IllegalArgumentException e) {
       throw unusable(e);
     }

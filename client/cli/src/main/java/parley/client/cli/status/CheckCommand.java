@@ -14,6 +14,7 @@ import parley.client.ServerAddress;
 import parley.client.cli.shared.Seconds;
 import parley.client.cli.shared.TargetOption;
 import parley.client.cli.shared.UserError;
+import parley.client.v1.ParleyException;
 import parley.common.terminal.Printable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -57,9 +58,12 @@ public final class CheckCommand implements Callable<Integer> {
   private Duration timeout;
 
   @Override
-  public Integer call() {
-    try (ClusterProbe probe = new ClusterProbe(target.addresses(), target.trust())) {
+  public Integer call() throws InterruptedException {
+    try (ClusterProbe probe = new ClusterProbe(target.discover(timeout), target.trust())) {
       return check(probe);
+    } catch (ParleyException e) {
+      spec.commandLine().getOut().println("PARLEY CRITICAL - " + Printable.of(e.getMessage()));
+      return State.CRITICAL.ordinal();
     } catch (UserError e) {
       spec.commandLine().getOut().println("PARLEY UNKNOWN - " + Printable.of(e.getMessage()));
       return UNKNOWN;
