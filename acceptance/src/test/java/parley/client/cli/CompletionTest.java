@@ -22,7 +22,8 @@ class CompletionTest {
       PATH=$1:$PATH
       source ../scripts/debian/completion.bash
       COMP_LINE=$2
-      read -ra COMP_WORDS <<<"$COMP_LINE"
+      read -ra COMP_WORDS <<<"${COMP_LINE//=/ = }"
+      [[ $COMP_LINE != *' ' ]] || COMP_WORDS+=('')
       COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
       # This builtin works only during a real completion.
       compopt() { :; }
@@ -36,11 +37,14 @@ class CompletionTest {
       compdef() { :; }
       source $1/completion
       COMP_LINE=$2
-      COMP_WORDS=(${=COMP_LINE})
+      COMP_WORDS=("${(@s: :)COMP_LINE}")
+      PREFIX=$COMP_WORDS[-1]
       COMP_CWORD=$(($#COMP_WORDS - 1))
       offered=($(compgen -F _complete_parley))
       # zsh itself selects the words with the typed prefix.
-      print -- ${(M)offered:#$COMP_WORDS[-1]*}
+      offered=(${(M)offered:#$PREFIX*})
+      # Like bash, print only the value of an option.
+      print -- ${offered#*=}
       """;
 
   @TempDir private static Path bin;
@@ -67,7 +71,12 @@ class CompletionTest {
     "community --readers e, everybody",
     "backup --pic, --pictures",
     "sql --cs, --csv",
-    "mail --co, --conf"
+    "mail --co, --conf",
+    "community --readers=e, everybody",
+    "community --readers=, everybody members",
+    "status --conf=pom.x, pom.xml",
+    "'mail ', test",
+    "mail --conf=here t, test"
   })
   void completesCommandsOptionsAndChoices(String typed, String offered) throws Exception {
     assertThat(complete("bash", BASH, typed)).containsExactlyInAnyOrder(offered.split(" "));

@@ -3,6 +3,8 @@ package parley.frontend.app;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import parley.common.config.ClusterConfig;
@@ -39,7 +41,11 @@ import picocli.CommandLine.Parameters;
 public final class MailCommand implements Callable<Integer> {
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
-  @Parameters(index = "0", paramLabel = "test", description = "Sends a test mail.")
+  @Parameters(
+      index = "0",
+      paramLabel = "test",
+      completionCandidates = Actions.class,
+      description = "Sends a test mail.")
   private String action;
 
   @Parameters(index = "1", paramLabel = "ADDRESS", description = "The recipient.")
@@ -62,6 +68,14 @@ public final class MailCommand implements Callable<Integer> {
       usageHelp = true,
       description = "Shows this help.")
   boolean help;
+
+  /** Lists the actions for shell completion. */
+  static final class Actions implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of("test").iterator();
+    }
+  }
 
   private MailCommand() {}
 

@@ -38,6 +38,30 @@ final class CompletionCommand implements Callable<Integer> {
   private static final String COMMAND_FIRST =
       "[[ \"\\${COMP_WORDS[*]} \" == \"\\${COMP_WORDS[0]} \\${$1[*]} \"* ]]";
 
+  /** picocli completes only {@code --option value}, so this function passes it such words. */
+  private static final String ENTRY_POINT =
+      """
+      # Splits --option=value. bash passes it as three words, and replaces only the value.
+      # zsh passes one word, replaces all of it, and finds files by PREFIX.
+      function _complete_parley() {
+        local word option
+        local -a split=()
+        for word in "${COMP_WORDS[@]:0:$((COMP_CWORD + 1))}"; do
+          option=
+          case $word in
+            --*=*) option=${word%%=*}=; split+=("${word%%=*}" "${word#*=}") ;;
+            '=') ;;
+            *) split+=("$word") ;;
+          esac
+        done
+        if [[ $word == '=' ]]; then split+=(''); fi
+        local -a COMP_WORDS=("${split[@]}")
+        local COMP_CWORD=$((${#split[@]} - 1))
+        PREFIX=${PREFIX#"$option"} _complete_parley_words
+        COMPREPLY=("${COMPREPLY[@]/#/$option}")
+      }
+      """;
+
   private enum Shell {
     BASH,
     ZSH
@@ -68,7 +92,8 @@ final class CompletionCommand implements Callable<Integer> {
         CHOICES
             .matcher(script)
             .replaceAll(found -> Matcher.quoteReplacement(found.group().toLowerCase(Locale.ROOT)));
-    spec.commandLine().getOut().println(script);
+    script = script.replace("function _complete_parley()", "function _complete_parley_words()");
+    spec.commandLine().getOut().println(script + ENTRY_POINT);
     return ExitCode.OK;
   }
 }
