@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { ANN, HOST } from './actions/host.js';
+import { Page } from './actions/page.js';
 import { Browser, settle } from './browser.js';
 
 /** @param {number} index */
@@ -51,3 +53,34 @@ test('a reply that a thread no longer brings leaves it only if it is deleted', a
   assert.deepEqual(shown(element), [2, 3, 99, 4]);
   assert.equal(element.querySelectorAll('.missing').length, 2);
 });
+
+for (const place of ['this', 'another']) {
+  test(`an open thread shows its posts again after their author is unblocked in ${place} tab`, async () => {
+    const bob = { name: 'bob', blockedByViewer: false };
+    const posts = [reply(1, 0), reply(2)].map(post => ({ ...post, author: 'bob' }));
+    const page = new Page({
+      ...HOST,
+      '/v1/posts/1/thread': { post: posts[0], replies: [posts[1]] },
+      '/v1/posts:batchGet': () => ({ posts: bob.blockedByViewer ? [] : posts }),
+      '/v1/users:batchGet': () => ({ users: [ANN, bob] }),
+    });
+    await page.open('/@bob/1');
+    const { setBlocked } = await page.tab.load('store/people.js');
+    async function block(isBlocked) {
+      bob.blockedByViewer = isBlocked;
+      if (place === 'this') {
+        setBlocked('bob', isBlocked);
+      } else {
+        await page.tab.fire('storage', { key: 'parley.relation', newValue: '"bob"' });
+      }
+      await page.wait(1_000);
+      await page.wait(1_000);
+    }
+    const count = selector => page.document.querySelectorAll(`main ${selector}`).length;
+
+    await block(true);
+    assert.deepEqual([count('[data-post]'), count('.missing')], [0, 2], page.text());
+    await block(false);
+    assert.deepEqual([count('[data-post]'), count('.missing')], [2, 0], page.text());
+  });
+}

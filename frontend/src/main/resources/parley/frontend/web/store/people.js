@@ -74,11 +74,18 @@ export function learnMembers(response, users) {
   }
 }
 
+/** Grows whenever the reader unblocks somebody, in any tab. */
+export let unblockCount = 0;
+
 /** @param {Person} person @param {number} at */
 function store(person, at) {
+  const wasBlocked = knownOf(person.name).blockedByViewer;
   const mutedAt = person.mutedByViewer ? (person.mutedAt ?? at) : undefined;
-  const isNewlyBlocked = person.blockedByViewer && !knownOf(person.name).blockedByViewer;
+  const isNewlyBlocked = person.blockedByViewer && !wasBlocked;
   people.put(person.name, { ...person, mutedAt, goneAt: isNewlyBlocked ? at : person.goneAt }, at);
+  if (wasBlocked && !knownOf(person.name).blockedByViewer) {
+    unblockCount++;
+  }
 }
 
 /** Stores a change that the reader has made. @param {string} name @param {Partial<Person>} change */

@@ -1,10 +1,10 @@
 /** Shows a post with its conversation: the posts that it answers above, and its replies below. */
-import { hear } from '../../base/events.js';
+import { hear, tell } from '../../base/events.js';
 import { changed, follow, onChange } from '../../base/follow.js';
 import { exactly } from '../../base/text.js';
 import { rich, t } from '../../i18n/translate.js';
 import { inbox } from '../../store/inbox.js';
-import { displayName } from '../../store/people.js';
+import { displayName, unblockCount } from '../../store/people.js';
 import { isGone, recheck } from '../../store/posts.js';
 import { keepFresh } from '../../store/scheduler.js';
 import { call, path, query } from '../../transport/call.js';
@@ -181,6 +181,12 @@ export async function threadView({ index }) {
     pauseMs: () => POLL_MS * Math.ceil(replies.indexes.length / REPLIES_PER_POLL || 1),
   });
   onChange(element, () => inbox.newestIndex, job.soon); // the notification may be about a reply
+  // A block has replaced posts with notices, or has kept them from loading.
+  onChange(
+    element,
+    () => unblockCount,
+    () => tell('redraw'),
+  );
   return {
     title: t('Post by {name}', { name: displayName(post.author) }),
     group: post.group,
