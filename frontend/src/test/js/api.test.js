@@ -15,7 +15,7 @@ const DESCRIPTION = {
       post: {
         operationId: 'CreateGroupPost',
         tags: ['Posts'],
-        description: 'Creates a post.',
+        description: 'Creates a post. Only members can.',
         parameters: [
           { name: 'group', in: 'path', required: true, schema: { type: 'string' } },
           { name: 'parley-features', in: 'header', schema: { type: 'string' } },
@@ -41,6 +41,11 @@ test('the reference lists calls by their tags, and sends what its reader enters'
   const call = document.querySelector('#CreateGroupPost');
   await member.fire(call, 'toggle');
   assert.match(call.textContent, /post \(required\)/);
+  assert.deepEqual(call.textContent.match(/Creates a post\.|Only members can\./g), [
+    'Creates a post.',
+    'Only members can.',
+  ]);
+  assert.equal(document.querySelector('.password .choice').textContent, 'Show token');
   const form = call.querySelector('form');
   form.elements.group.value = 'choir';
   form.elements['parley-features'].value = 'groups';

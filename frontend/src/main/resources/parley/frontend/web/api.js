@@ -163,6 +163,7 @@ function trial(operation, method, path, credentials) {
 }
 
 function route(path, method, operation, credentials) {
+  const summary = firstSentence(operation.description);
   const details = h(
     'details',
     { id: operation.operationId },
@@ -171,10 +172,11 @@ function route(path, method, operation, credentials) {
       {},
       h('b', {}, method),
       h('code', {}, path),
-      h('small', {}, marked(firstSentence(operation.description))),
+      h('small', {}, marked(summary)),
     ),
   );
-  const open = () => details.append(prose(operation.description), ...trial(operation, method, path, credentials));
+  const rest = operation.description.slice(summary.length);
+  const open = () => details.append(prose(rest), ...trial(operation, method, path, credentials));
   details.addEventListener('toggle', open, { once: true });
   return details;
 }
@@ -202,6 +204,7 @@ async function start() {
         'Token',
         credentials,
         'Sent with every request. Yours is filled in if you’re signed in; otherwise, get one with SignIn.',
+        'Show token',
       ),
       ...description.tags.map(tag => section(tag, credentials)),
     );

@@ -21,14 +21,17 @@ export const wrong = (field, message) => Object.assign(new Error(message), { fie
  * @param {unknown} label
  * @param {HTMLInputElement} input
  * @param {unknown} [hint]
+ * @param {string} [showLabel] labels that checkbox for a secret that is not a password
  */
-export function field(label, input, hint) {
+export function field(label, input, hint, showLabel) {
   const id = `hint-${input.name}`;
   if (hint) {
     input.setAttribute('aria-describedby', id);
   }
   const element = h('label', { class: 'field' }, h('span', {}, label), input, hint && h('small', { id }, hint));
-  return input.type === 'password' ? h('div', { class: 'password' }, element, passwordToggle(input)) : element;
+  return input.type === 'password'
+    ? h('div', { class: 'password' }, element, passwordToggle(input, showLabel))
+    : element;
 }
 
 /** Creates the field for the reader's present password. @param {string} label @param {string} name @param {unknown} [hint] */
@@ -36,13 +39,13 @@ export const passwordField = (label, name, hint) =>
   field(label, h('input', { name, type: 'password', autocomplete: 'current-password' }), hint);
 
 /** @param {HTMLInputElement} input */
-function passwordToggle(input) {
+function passwordToggle(input, label = t('Show password')) {
   // Browsers would correct a visible password, and may send it to a spelling service.
   Object.assign(input, { spellcheck: false, autocapitalize: 'none', autocorrect: false });
   const onchange = (/** @type {{target: HTMLInputElement}} */ { target }) => {
     input.type = target.checked ? 'text' : 'password';
   };
-  return choice({ type: 'checkbox', 'data-action': 'show-password', onchange }, t('Show password'));
+  return choice({ type: 'checkbox', 'data-action': 'show-password', onchange }, label);
 }
 
 /**
