@@ -6,7 +6,8 @@ import java.util.Locale;
 import parley.proto.v1.Cluster;
 
 /**
- * What has happened in a cluster, as far as its hosts remember. Immutable.
+ * Lists the events that a cluster's hosts remember, so that operators can explain an incident.
+ * Immutable.
  *
  * @param events of all hosts, oldest first
  * @param silentHosts the hosts whose events are missing, because they have not answered

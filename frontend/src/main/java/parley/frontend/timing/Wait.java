@@ -1,8 +1,9 @@
 package parley.frontend.timing;
 
 /**
- * What a call can spend its time on. If it waits for several things at once, the first constant
- * counts. The names are labels of a metric, which {@code design/operators/monitoring.md} explains.
+ * Names the causes of a call's delay, so that operators can see why it was slow. If a call waits
+ * for several things at once, the first constant counts. The names are labels of a metric, which
+ * {@code design/operators/monitoring.md} explains.
  */
 public enum Wait {
   /** The loop was due, and did not run. {@link CallTimer} finds this by itself. */
