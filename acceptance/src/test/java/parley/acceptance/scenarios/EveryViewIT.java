@@ -239,12 +239,21 @@ class EveryViewIT extends SingleHost {
       }
       if (!has(Trait.ONLY_ANN)) {
         play(findings, "bob", this::changeBobsPost);
-        play(findings, "bob", this::muteBob);
-        play(findings, "bob", this::blockBob);
-        play(findings, "bob", this::beBlocked);
+        if (playsMutesAndBlocks(row.name())) {
+          play(findings, "bob", this::muteBob);
+          play(findings, "bob", this::blockBob);
+          play(findings, "bob", this::beBlocked);
+        }
       }
     }
     findings.assertAll();
+  }
+
+  /**
+   * These scenes reload the page, which is slow. {@link EveryViewInFullIT} plays them everywhere.
+   */
+  boolean playsMutesAndBlocks(String rowName) {
+    return Set.of("Home", "profile", "thread", "a mention").contains(rowName);
   }
 
   @Test

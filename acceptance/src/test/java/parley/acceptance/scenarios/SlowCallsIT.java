@@ -106,6 +106,7 @@ class SlowCallsIT {
   }
 
   @Test
+  @Tag("operations")
   void killedPrimary() throws Exception {
     ServiceProcess coordinator = hosts.running(COORDINATOR, primary);
     Explanation explanation = new Explanation(standby, POST, "a primary");
@@ -128,6 +129,7 @@ class SlowCallsIT {
   }
 
   @Test
+  @Tag("operations")
   void slowDisks() throws Exception {
     Explanation explanation =
         new Explanation(primary, POST, "the commit")
@@ -142,6 +144,7 @@ class SlowCallsIT {
   }
 
   @Test
+  @Tag("operations")
   void laggingReplica() throws Exception {
     Explanation explanation = new Explanation(standby, READ, "the replica to catch up");
     try (AutoCloseable _ = slowDisk(standby)) {
@@ -151,6 +154,7 @@ class SlowCallsIT {
   }
 
   @Test
+  @Tag("operations")
   void rateLimit() throws Exception {
     Explanation explanation = new Explanation(standby, "GetUser", "a rate limit");
     ManagedChannel greedy =
