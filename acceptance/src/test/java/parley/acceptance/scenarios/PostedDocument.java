@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import parley.acceptance.cluster.Laboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.client.v1.ParleyClient;
 import parley.common.config.HostFolder;
@@ -42,7 +43,8 @@ final class PostedDocument {
     this.hosts = hosts;
     new Random(1).nextBytes(content);
     ByteBuffer.wrap(content).put("%PDF-".getBytes(StandardCharsets.US_ASCII));
-    try (ParleyClient client = ParleyClient.connect(hosts.frontend(1).toString())) {
+    try (ParleyClient client =
+        ParleyClient.connect(hosts.frontend(1).toString(), Laboratory.PLAINTEXT_CLIENT)) {
       ParleyClient.await(client.accounts().create(AUTHOR, Apps.PASSWORD));
       token = ParleyClient.await(client.accounts().signIn(AUTHOR, Apps.PASSWORD, "test"));
     }
