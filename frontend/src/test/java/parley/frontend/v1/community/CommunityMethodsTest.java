@@ -56,7 +56,7 @@ class CommunityMethodsTest {
     assertThat(stranger.call(getGetCommunityMethod(), "")).isEqualTo(community(settings));
     assertThat(bob.call(getGetCommunityMethod(), ""))
         .isEqualTo(community(settings + "administrators: 'ann' member_count: 2 standing: MEMBER"));
-    assertThat(changed.getWarningsList()).anyMatch(warning -> warning.contains("cluster key"));
+    assertThat(changed.getWarningsList()).anyMatch(warning -> warning.contains("HTTPS"));
     assertThat(changed.toBuilder().clearWarnings().build())
         .isEqualTo(
             community(settings + "administrators: 'ann' member_count: 2 standing: ADMINISTRATOR"));
