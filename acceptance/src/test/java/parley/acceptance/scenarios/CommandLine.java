@@ -120,7 +120,7 @@ interface CommandLine extends Scenario {
         IntStream.range(0, 200)
             .mapToObj(i -> "filler%d reader%d %d\n".formatted(i % 3, i % 2, i))
             .collect(Collectors.joining()));
-    String command = parley("replay " + trace);
+    String command = parley("replay --keep-posts " + trace);
 
     assertThat(onATerminal(command, folder))
         .contains("100%", "200 posts", "exactly once and in order.");
@@ -128,7 +128,7 @@ interface CommandLine extends Scenario {
 
   @ParameterizedTest
   @CsvSource({
-    "load --rate 50 --seconds 1",
+    "load --keep-posts --rate 50 --seconds 1",
     "users",
     "timeline somebody --posts",
     "post somebody words"

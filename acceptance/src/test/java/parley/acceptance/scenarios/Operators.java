@@ -195,7 +195,7 @@ interface Operators extends Scenario {
   default void loadOnATerminalGoesOnWhilePrimaryAndFrontendsAreKilled(@TempDir Path folder)
       throws Exception {
     String load =
-        "%s load --server %s --writers 2 --followers 3 --rate 100 --seconds 12"
+        "%s load --keep-posts --server %s --writers 2 --followers 3 --rate 100 --seconds 12"
             .formatted(RealHosts.home().resolve("scripts/parley"), hosts().frontends());
     // script(1) makes a terminal.
     CommandRun run = CommandRun.start(List.of("script", "-qec", load, "/dev/null"), folder);

@@ -67,7 +67,9 @@ final class PostedDocument {
   void requireSignedOut() throws Exception {
     for (int host : List.of(1, 2, 3)) {
       HttpRequest asked =
-          request(host, "/v1/users/" + AUTHOR).header("authorization", "Bearer " + token).build();
+          request(host, "/v1/users/" + AUTHOR + "/tokens")
+              .header("authorization", "Bearer " + token)
+              .build();
       assertThat(http.send(asked, BodyHandlers.discarding()).statusCode()).isEqualTo(401);
     }
   }
