@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Plays mutes and blocks in every view, and not only in the main ones. */
 @Tag("operations")
-class EveryViewInFullIT extends EveryViewIT {
+class EveryViewInFullIT extends EveryView {
   @Override
   boolean playsMutesAndBlocks(String rowName) {
     return true;
