@@ -49,6 +49,9 @@ public final class WrongPort {
   private static final int SETTINGS_FRAME = 4;
   private static final int FRAME_TYPE_AT = 3;
 
+  /** The record type and the major version with which a TLS server refuses plaintext. */
+  private static final String TLS_ALERT = "\025\003";
+
   private static final byte[] ZOOKEEPER_QUESTION = "srvr".getBytes(StandardCharsets.US_ASCII);
 
   /**
@@ -116,6 +119,10 @@ public final class WrongPort {
     Handshake handshake = new Handshake(trust);
     if (handshake.isAnswered(address, timeoutMs)) {
       return handshake.mistake();
+    }
+    if (text(answer).startsWith(TLS_ALERT)) {
+      // It speaks TLS, so it may be a frontend or a proxy that was too busy for the handshake.
+      return Optional.empty();
     }
     if (isZooKeeper(address)) {
       return Optional.of("is ZooKeeper");

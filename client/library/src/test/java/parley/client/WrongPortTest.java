@@ -126,6 +126,12 @@ class WrongPortTest {
   }
 
   @Test
+  void aTlsServerWithoutAHandshakeMayBeABusyFrontend() throws IOException {
+    int port = start("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "\025\003\003\0\002\002\120");
+    assertThat(explain(port, authority)).isEmpty();
+  }
+
+  @Test
   void plaintextAndTlsAreToldFromEachOther() {
     assertThat(explain(withTls.address().port(), Trust.ANYBODY))
         .get()
