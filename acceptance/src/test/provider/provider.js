@@ -47,10 +47,11 @@ const provider = new Provider(`http://127.0.0.1:${server.address().port}`, {
   jwks: { keys: [key.export({ format: 'jwk' })] },
   cookies: { keys: [randomUUID()] },
   claims: { profile: ['name', 'preferred_username', 'groups'], email: ['email', 'email_verified'] },
-  findAccount: (_, sub) => people.has(sub) && { accountId: sub, claims: () => ({ sub, ...people.get(sub) }) },
+  findAccount: (_, sub) => (people.has(sub) ? { accountId: sub, claims: () => ({ sub, ...people.get(sub) }) } : undefined),
   pkce: { required: () => true },
   rotateRefreshToken: true, // reusing an old token revokes the whole grant
-  httpOptions: () => ({ signal: AbortSignal.timeout(60_000) }),
+  // Its only request is the back-channel logout. The library's own dispatcher refuses loopback, where the hosts are.
+  fetch: (url, options) => fetch(url, { ...options, dispatcher: undefined, signal: AbortSignal.timeout(60_000) }),
   ttl: Object.fromEntries(
     ['AccessToken', 'Grant', 'IdToken', 'Interaction', 'RefreshToken', 'Session'].map(kind => [kind, LIFETIME_S]),
   ),
