@@ -95,20 +95,29 @@ final class SeriesChange {
     }
     DateChange change = new DateChange(series, named, request);
     onDate(first, () -> change.check(nowMs));
-    for (Occurrence date : before.dates().tailMap(first).values()) {
+    for (Occurrence date : before.dates().values()) {
       Tally post = before.posts().get(date.number());
       boolean isOver = hasBegun(date) || post != null && date.skipped();
       // The named date is refused later if it is over, unless it only marks where a change begins.
       boolean isNamed =
           date == named
               && (!request.getFollowing() || request.hasSkipped() || request.hasStartTime());
-      if (isNamed || request.getFollowing() && !isOver) {
+      if (isNamed || request.getFollowing() && follows(date, named) && !isOver) {
         onDate(date.number(), () -> after.put(date.number(), change.applyTo(date)));
       }
     }
     if (request.hasStartTime() && !request.hasLastDay()) {
       lastDay = Comparators.max(lastDay, after.get(first).start().toLocalDate());
     }
+  }
+
+  /**
+   * Dates that were moved past each other count in their present order. A new start shifts regular
+   * starts, so it also spares a date whose regular start is earlier.
+   */
+  private boolean follows(Occurrence date, Occurrence named) {
+    return !date.start().isBefore(named.start())
+        && !(request.hasStartTime() && date.number() < named.number());
   }
 
   /** A later last day adds no date in the past, and brings back no cancelled one. */

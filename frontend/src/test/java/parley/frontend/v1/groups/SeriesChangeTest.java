@@ -120,6 +120,30 @@ class SeriesChangeTest {
   }
 
   @Test
+  void datesThatWereMovedPastEachOtherFollowInTheirPresentOrder() {
+    create(mondays());
+    club.update(bob, move(3, "03-27T18:00"));
+
+    assertThat(effects(club.update(bob, "number: 2 following: true location: 'Church'")))
+        .containsExactly("CHANGED 2", "CHANGED 4");
+    assertThat(effects(club.update(bob, "number: 3 following: true location: 'Hall'")))
+        .containsExactly("CHANGED 2", "CHANGED 3", "CHANGED 4");
+    assertThat(effects(club.update(bob, move(2, "03-29T19:00") + "following: true")))
+        .containsExactly("MOVED 2", "MOVED 4");
+  }
+
+  @Test
+  void aDeletedSeriesCanBeCreatedAgainFromTheSameDraft() {
+    create(mondays());
+    bob.call(ParleyGrpc.getEndSeriesMethod(), "user: ME id: " + club.id);
+    settle();
+
+    create(mondays());
+
+    assertThat(club.series().getDatesList()).hasSize(5);
+  }
+
+  @Test
   void aDialogFromBeforeACorrectionCannotRewordItsNewOption() {
     create(mondays());
     String stale = "number: 0 options { position: 2 text: 'Injured' } replaces: ";

@@ -396,13 +396,14 @@ final class SeriesModel {
       refuseIf(lead.toDays() >= daysAhead, ErrorReason.DEADLINE_BEFORE_POST, named.begins);
     }
     changeOptions(named.clone(), named, request.getOptionsList(), named.begins);
+    int begin = request.getFollowing() && !request.hasStartTime() ? 0 : named.number;
     int end = request.getFollowing() ? dates.size() : named.number + 1;
-    for (Date date : dates.subList(named.number, end)) {
+    for (Date date : dates.subList(begin, end)) {
       boolean isOver = date.isDeleted || hasBegun(date) || date.isPosted && date.isOff;
       boolean isMeant =
           date.number == named.number
               && (!request.getFollowing() || request.hasStartTime() || request.hasSkipped());
-      if (isOver && !isMeant) {
+      if (isOver && !isMeant || date.start.isBefore(named.start)) {
         continue;
       }
       changeOptions(date, named, request.getOptionsList(), date.begins);

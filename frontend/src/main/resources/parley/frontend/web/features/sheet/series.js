@@ -35,6 +35,9 @@ function effectRow({ kind, oldStartTime = '', startTime = oldStartTime }) {
   return h('li', {}, kind === 'MOVED' ? t('{time} instead of {old}', { time, old }) : time);
 }
 
+/** @param {Effect} effect */
+const startMs = ({ oldStartTime = '', startTime = oldStartTime }) => Date.parse(startTime);
+
 /** Lists the dates that a change concerns, with what cannot be undone first. @param {Effect[]} effects */
 function effectList(effects) {
   /** @type {[string, (count: number) => string][]} */
@@ -47,6 +50,7 @@ function effectList(effects) {
   ];
   const parts = kinds.flatMap(([kind, heading]) => {
     const some = effects.filter(it => kind === (it.posted && it.kind === 'REMOVED' ? 'CANCELLED' : it.kind));
+    some.sort((a, b) => startMs(a) - startMs(b));
     const look = { class: kind === 'CANCELLED' && 'problem' };
     return some.length ? [h('h3', look, heading(some.length)), h('ul', {}, some.map(effectRow))] : [];
   });
