@@ -139,6 +139,7 @@ return performance.getEntriesByType('resource')
     teacher.goTo("/notifications");
     teacher.choose("[data-kind=WAITS] a");
     teacher.awaitShown("I sit next to Dora");
+    teacher.await(".views .number:not(:empty)");
     teacher.choose("[data-user=carol] [data-action=approve]");
     teacher.await("#navigation [data-to-decide='0']");
 

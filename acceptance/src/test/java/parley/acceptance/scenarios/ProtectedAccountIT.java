@@ -75,6 +75,9 @@ class ProtectedAccountIT {
     anna.submit().says("#said", "Profile saved").check("profile-settings");
     ben.open("/@anna").shows(".profile-fields", "<b>12</b>");
     ben.until("document.querySelector('.profile-header').naturalWidth > 0");
+    ben.until(
+        "document.querySelector('.profile-top .avatar').getBoundingClientRect().top"
+            + " < document.querySelector('.profile-header').getBoundingClientRect().bottom");
   }
 
   private void lockAndPost() throws Exception {

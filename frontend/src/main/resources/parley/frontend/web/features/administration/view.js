@@ -1,6 +1,6 @@
 /** The view of the community. Members read what it says about itself. Administrators also decide and manage here. */
 import { tell } from '../../base/events.js';
-import { changed, onChange } from '../../base/follow.js';
+import { changed, follow, onChange } from '../../base/follow.js';
 import { rich, t } from '../../i18n/translate.js';
 import { administers, audience, community, isClosed, learnCommunity, refreshCommunity, toDecide } from '../../store/community.js';
 import { knownOf, learnMembers } from '../../store/people.js';
@@ -9,7 +9,7 @@ import { call, query } from '../../transport/call.js';
 import { actionButton } from '../../widgets/action.js';
 import { introduction, noticeLinks } from '../../widgets/community.js';
 import { markCopies } from '../../widgets/documents.js';
-import { h, showing, timeOf } from '../../widgets/dom.js';
+import { drawCount, h, showing, timeOf } from '../../widgets/dom.js';
 import { pagedFeed, settle } from '../../widgets/feed.js';
 import { avatar, called, nameLink, userLink } from '../../widgets/person.js';
 import { loadNotices } from '../cluster/backups.js';
@@ -203,12 +203,13 @@ export async function communityView(parameters) {
   const show = manages && PARTS.has(parameters.show) ? parameters.show : undefined;
   const [title, create] = PARTS.get(show);
   const { content, ready } = create(parameters);
+  const count = h('b', { class: 'number' });
   const tabs = [...PARTS].map(([value, [label]]) =>
     h(
       'a',
       { href: `/community${query({ show: value })}`, 'aria-current': show === value && 'page' },
       label,
-      value === 'decide' && h('b', { class: 'number', 'data-to-decide': true }),
+      value === 'decide' && follow(count, toDecide, number => drawCount(count, number, 'open')),
     ),
   );
   const heading = showing(h('bdi'), () => community.name || t('Community'), String);
