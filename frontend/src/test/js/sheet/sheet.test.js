@@ -487,5 +487,5 @@ test('a notification about a series counts its dates', async () => {
   const { lineElement } = await tab.load('features/notification/lines.js');
   const line = { kind: 'SERIES_CHANGED', group: 'team', users: new Set(['coach']) };
   const element = lineElement({ ...line, dates: { moved: 3, removed: 1, firstTime: OPEN.endTime } });
-  assert.match(element.textContent, /^Dates in team have changed · Moved: 3 · Removed: 1 · First date: /);
+  assert.match(element.textContent, /^Dates in team have changed · Moved: 3 · Removed: 1 · First date affected: /);
 });

@@ -103,6 +103,8 @@ function askToBlock(name) {
     {},
     t('You won’t see each other, and they can’t follow, answer or mention you.'),
     ' ',
+    t('You lose your places in each other’s sign-ups.'),
+    ' ',
     isAdministrator(name)
       ? t('As an administrator, they can still read your posts.')
       : !isClosed() && t('They can still read your posts without signing in.'),

@@ -155,7 +155,7 @@ function seriesWords({ group, dates: { added, moved, removed, firstTime } = {} }
     added && t('dates|Added: {count}', { count: added }),
     moved && t('dates|Moved: {count}', { count: moved }),
     removed && t('dates|Removed: {count}', { count: removed }),
-    firstTime && t('First date: {time}', { time: until(firstTime) }),
+    firstTime && t('First date affected: {time}', { time: until(firstTime) }),
   ]
     .filter(Boolean)
     .join(' · ');
