@@ -28,7 +28,7 @@ test('a series keeps its request when it is sent again', async () => {
   const repeat = { everyWeeks: 1, lastDay: '2026-05-27', daysAhead: 6 };
   const post = { text: 'Training', group: 'team', poll: { options: ['Yes'], sheet: { event: EVENT, repeat } } };
   await assert.rejects(createSeries({ ...post, pictures: [{ id: '1' }] }), /can’t have files/);
-  const created = createSeries(post);
+  const created = createSeries(post, 'a');
   assert.match(document.querySelector('dialog').textContent, /20 dates/);
   await submit();
   const first = browser.take();

@@ -114,6 +114,11 @@ export class Draft {
     return isEmpty(this.#content) && !this.attachments.count;
   }
 
+  /** Lets the cluster recognize this revision when it is sent again, also after a reload or from another tab. */
+  get requestId() {
+    return `${this.#content.id}-${this.#content.revision}`;
+  }
+
   /** Whether the browser has refused to store the content. */
   get isUnsaved() {
     return this.#isOwn && !this.#stored().some(stored => isUpTo(this.#content, stored));

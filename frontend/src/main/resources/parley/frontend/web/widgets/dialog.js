@@ -2,7 +2,7 @@
 import { soon } from '../base/async.js';
 import { t } from '../i18n/translate.js';
 import { holdTap, placeNotice } from './action.js';
-import { h } from './dom.js';
+import { h, setText } from './dom.js';
 import { form } from './form.js';
 import { discardUnsaved, hasUnsaved, review, savesEnded } from './unsaved.js';
 
@@ -168,6 +168,7 @@ export async function ask(question, fields, button, action, look = 'danger', ref
   const heading = h('h2', {}, question);
   let outcome = Promise.resolve(false);
   const content = fields.map(part => (part && typeof part === 'string' ? h('p', {}, part) : part));
+  const leave = cancelButton(refusal);
   /** @param {unknown} values */
   async function submit(values) {
     const running = Promise.resolve(action(values, () => dialog.open));
@@ -175,11 +176,13 @@ export async function ask(question, fields, button, action, look = 'danger', ref
       () => true,
       () => false,
     );
-    await running;
+    // A slow action goes on without its dialog, so "Cancel" would promise too much.
+    Promise.race([outcome, soon()]).then(result => result === undefined && setText(leave, t('Close')));
+    await running.finally(() => setText(leave, refusal));
     dialog.close();
   }
   const attributes = { class: look, 'data-action': 'confirm' };
-  const element = form([heading, ...content], button, submit, attributes, cancelButton(refusal));
+  const element = form([heading, ...content], button, submit, attributes, leave);
   const { dialog, closed } = openDialog(heading.textContent, element);
   await closed;
   return outcome; // the reader may have closed the dialog while the action ran

@@ -164,7 +164,7 @@ export function postForm(options) {
     const isLocked = isWaiting || isSending;
     [warning, ...form.querySelectorAll('textarea')].forEach(field => (field.readOnly = isLocked));
     attach.disabled = emoji.disabled = warn.disabled = isLocked;
-    attachments.element.inert = isSending;
+    [attachments, poll].forEach(part => part && (part.element.inert = isSending));
     attachments.isAwaited = isWaiting;
   }
 
@@ -316,12 +316,12 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   }
 
   /** Leaves the post to a dialog, which returns whether it has saved it. */
-  const passOn = async (written, save) => (await save(addressed(written))) && clear();
+  const passOn = async (written, save) => (await save(addressed(written), kept.requestId)) && clear();
 
   /** A sign-up that repeats becomes a series, whichever button sends it. */
   const orSeries = deliver => written =>
     written.poll?.sheet?.repeat
-      ? passOn(written, async post => (await sheetSupport.load()).createSeries(post))
+      ? passOn(written, async (post, id) => (await sheetSupport.load()).createSeries(post, id))
       : deliver(written);
 
   function clear() {
@@ -342,7 +342,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     onchange: keep,
     validate: () => audience.validate(),
     submit: orSeries(post),
-    schedule: orSeries(written => passOn(written, async post => (await importSchedule()).schedule(post))),
+    schedule: orSeries(written => passOn(written, async (post, id) => (await importSchedule()).schedule(post, id))),
   });
   form.setAttribute(...(answered ? ['data-answer', answered.index] : ['data-composer', group ?? '']));
   form.prepend(audience.picker);

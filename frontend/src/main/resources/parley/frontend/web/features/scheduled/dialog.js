@@ -3,7 +3,7 @@ import { inputTime, until } from '../../base/text.js';
 import { requestOf } from '../../drafts/outbox.js';
 import { explain } from '../../i18n/errors.js';
 import { t } from '../../i18n/translate.js';
-import { call, newRequestId } from '../../transport/call.js';
+import { call } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say } from '../../widgets/dom.js';
@@ -50,9 +50,9 @@ const showTime = saved => say(t('Scheduled: {time}', { time: until(saved.publish
  * Schedules a post at a time that the reader chooses. Resolves with whether it did.
  *
  * @param {any} post as for the outbox's `send`
+ * @param {string} requestId that of its draft
  */
-export function schedule(post) {
-  const requestId = newRequestId();
+export function schedule(post, requestId) {
   const body = {
     post: { ...requestOf(post), author: me(), requestId },
     group: post.group,

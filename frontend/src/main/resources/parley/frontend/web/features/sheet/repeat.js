@@ -8,7 +8,7 @@ import { remember } from '../../base/storage.js';
 import { formatNumber, inputTime } from '../../base/text.js';
 import { requestOf } from '../../drafts/outbox.js';
 import { t } from '../../i18n/translate.js';
-import { call, newRequestId } from '../../transport/call.js';
+import { call } from '../../transport/call.js';
 import { me } from '../../transport/session.js';
 import { ask } from '../../widgets/dialog.js';
 import { h, say, setText } from '../../widgets/dom.js';
@@ -83,14 +83,18 @@ const offsetsOf = (startTime, repeat) =>
     (_, week) => -new Date(Date.parse(startTime) + week * 7 * DAY_MS).getTimezoneOffset(),
   );
 
-/** Shows what will be posted, and creates the series. Resolves with whether it did. @param {any} post as for the outbox's `send` */
-export async function createSeries(post) {
+/**
+ * Shows what will be posted, and creates the series. Resolves with whether it did.
+ *
+ * @param {any} post as for the outbox's `send`
+ * @param {string} requestId that of its draft
+ */
+export async function createSeries(post, requestId) {
   if (post.pictures?.length || post.documents?.length || post.quoteOf || post.announce) {
     throw new Error(t('A series can’t have files or a quote, and can’t be an announcement.'));
   }
   const { repeat, event, ...sheet } = post.poll.sheet;
   const poll = { ...post.poll, sheet: { ...sheet, event: { ...event, timeZone: event.timeZone ?? ownZone() } } };
-  const requestId = newRequestId();
   const body = {
     post: { ...requestOf({ ...post, poll }), author: me(), requestId },
     group: post.group,
