@@ -35,7 +35,6 @@ import parley.log.EntryCodec;
 import parley.testing.Release;
 
 /** Upgrades hosts from the last release one at a time, with a rollback, while users go on. */
-@Tag("system")
 class UpgradeIT {
   private static final String RAISED = "The log is of format " + EntryCodec.FORMAT + " ";
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
@@ -62,8 +61,19 @@ class UpgradeIT {
   }
 
   @Test
+  @Tag("system")
   void hostsOfTheLastReleaseAreUpgradedAndPutBackWhileUsersPost() throws Exception {
-    Release release = Release.last();
+    upgradeFrom(Release.last());
+  }
+
+  /** Goes when the floor rises above this release's format. */
+  @Test
+  @Tag("operations")
+  void soAreHostsOfTheReleaseAtTheFloor() throws Exception {
+    upgradeFrom(Release.of("1.5"));
+  }
+
+  private void upgradeFrom(Release release) throws Exception {
     old = EarlierRelease.build(release.number());
     try (LocalCluster cluster = LocalCluster.create(old)) {
       hosts = cluster;
@@ -246,7 +256,7 @@ class UpgradeIT {
     stopWithTheNewScript(host);
     Path file = hosts.conf().resolve("parley.conf");
     String push = "push.local=" + pushService.origin() + "\n";
-    // The last release would take this value for the name of a folder.
+    // Release 1.5 would take this value for the name of a folder.
     String backups = "backup.folder=none\n";
     Files.writeString(file, commonSettings + (release.equals(old) ? "" : push + backups));
     hosts.install(host, release);
