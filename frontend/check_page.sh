@@ -56,7 +56,8 @@ if [[ $only != --lint ]]; then
   fi
   mkdir -p "target/reports/$suite"
   echo "web UI: testing"
-  "${node[@]}" --test --test-reporter=spec "${files[@]}" |
+  # Node would leave one core idle, although these tests outlast the others of make test.
+  "${node[@]}" --test --test-concurrency="$(nproc)" --test-reporter=spec "${files[@]}" |
     tee "target/reports/$suite/page-tests.txt" | sed -u -e '/^ *✔/d' -e '/^ℹ /d'
   echo "web UI: finished in $SECONDS s"
 fi
