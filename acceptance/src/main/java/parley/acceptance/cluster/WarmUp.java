@@ -22,7 +22,8 @@ public final class WarmUp {
   /** Compilers also rest while methods wait for further calls: see {@code crowd.options}. */
   private static final int QUIET_ROUNDS = 8;
 
-  private static final int ROUNDS_MAX = 200;
+  /** Two slow cores need over ten minutes. */
+  private static final int ROUNDS_MAX = 600;
 
   /** A load that takes about {@link #ROUND_SECONDS}. */
   @FunctionalInterface
@@ -35,7 +36,7 @@ public final class WarmUp {
   /**
    * Runs until the compilers have rested for several rounds in a row.
    *
-   * @throws IOException also if the compilers are still busy after ten minutes
+   * @throws IOException also if the compilers are still busy after half an hour
    */
   public static void run(LocalCluster hosts, Round load) throws IOException, InterruptedException {
     int quiet = 0;
