@@ -254,19 +254,16 @@ class UpgradeIT {
   /** All hosts have the same file, and read it when they start. */
   private void install(int host, Path release) throws Exception {
     stopWithTheNewScript(host);
-    Path file = hosts.conf().resolve("parley.conf");
-    String push = "push.local=" + pushService.origin() + "\n";
-    // Release 1.5 would take this value for the name of a folder.
-    String backups = "backup.folder=none\n";
-    Files.writeString(file, commonSettings + (release.equals(old) ? "" : push + backups));
     hosts.install(host, release);
     if (release.equals(RealHosts.home())) {
+      // Release 1.5 would take "none" for the name of a folder.
+      hosts.addSettings("push.local=" + pushService.origin(), "backup.folder=none");
       startAndCount(host);
     } else {
       start(host);
     }
     // The scripts of the last release refuse a setting that they do not know.
-    Files.writeString(file, commonSettings);
+    Files.writeString(hosts.conf().resolve("parley.conf"), commonSettings);
   }
 
   private void stopWithTheNewScript(int host) throws Exception {
