@@ -137,7 +137,7 @@ class UpgradeIT {
   /** Uses the accounts, the tokens and the post that the old release has stored. */
   private void editWriteAndAnnounce() throws Exception {
     penfriends.awaitPushKey();
-    Path oldLibrary = hosts.program("client").resolveSibling("*");
+    Path oldLibrary = hosts.program("library").resolveSibling("*");
     Path program =
         Path.of(WatchingProgram.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     penfriends.editAndWriteWhileReleasedClientsWatch(
