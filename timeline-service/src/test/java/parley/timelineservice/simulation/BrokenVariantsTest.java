@@ -74,6 +74,14 @@ class BrokenVariantsTest {
     }
   }
 
+  /** Only {@code make simulate} runs them all, so a change of the core could outdate one unseen. */
+  @Test
+  void eachFitsItsSources() throws IOException {
+    for (Variant variant : Variant.all()) {
+      assertThat(BrokenCore.sources(variant.mutation())).as("%s", variant).isNotEmpty();
+    }
+  }
+
   @Test
   void everyRuleAndEveryCheckHasOne() {
     Set<String> rules = new TreeSet<>();

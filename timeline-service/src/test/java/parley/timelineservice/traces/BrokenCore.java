@@ -62,15 +62,24 @@ public final class BrokenCore extends ClassLoader {
     return ((Supplier<?>) constructor.newInstance(arguments)).get();
   }
 
-  private static Map<String, byte[]> compile(Mutation mutation) throws IOException {
+  /**
+   * Returns the broken sources, without compiling them.
+   *
+   * @throws IllegalArgumentException if the mutation fits no source
+   */
+  public static Map<Path, String> sources(Mutation mutation) throws IOException {
     Map<Path, String> texts = new TreeMap<>();
     for (Mutation.Change change : mutation.changes()) {
       Path file = find(change.source());
       String text = texts.containsKey(file) ? texts.get(file) : Files.readString(file);
       texts.put(file, change.applyTo(text));
     }
+    return texts;
+  }
+
+  private static Map<String, byte[]> compile(Mutation mutation) throws IOException {
     List<Source> units = new ArrayList<>();
-    texts.forEach((file, text) -> units.add(new Source(file.toUri(), text)));
+    sources(mutation).forEach((file, text) -> units.add(new Source(file.toUri(), text)));
     Memory memory = new Memory();
     var options =
         List.of("-proc:none", "-nowarn", "-g:none", "--limit-modules", "java.base", "-cp", CLASSES);
