@@ -129,7 +129,7 @@ assignments = $(foreach name,$(1),$(if $($(name)),$(name)='$($(name))'))
 ifeq ($(EXPERIMENTS),online)
 evaluation: LAB_OPTIONS = -XX:TieredStopAtLevel=1 -Xms1g
 endif
-evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages, which takes about an hour; design/evaluation.md has the other experiments and their variables
+evaluation: build ## Measure EXPERIMENTS=followers,kills,writes,pages, which takes one to three hours; design/evaluation.md has the other experiments and their variables
 	acceptance/run_evaluation.sh $(call assignments,$(EVALUATION_VARIABLES)) -- \
 	  $(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE)
 
