@@ -35,13 +35,18 @@ export class OpenHome {
     return home;
   }
 
-  /** Sends parts of the stream, and shows the posts that they bring. @param {(string | Uint8Array)[]} parts */
-  async receive(...parts) {
+  /** Sends parts of the stream, and lets the page take their posts. @param {(string | Uint8Array)[]} parts */
+  async send(...parts) {
     for (const part of parts) {
       await this.streams.at(-1).emit(part);
     }
     await this.browser.advance(TOGETHER_MS);
     await this.#serve();
+  }
+
+  /** Does the same, and shows the posts that wait. @param {(string | Uint8Array)[]} parts */
+  async receive(...parts) {
+    await this.send(...parts);
     this.view.feed.reveal();
     await this.#serve();
   }

@@ -74,6 +74,38 @@ test('a stream resumes after an event that has failed', async () => {
   assert.equal(home.streams[1].url.searchParams.get('cursor'), `c1.0.${(41).toString(36)}`);
 });
 
+/** Breaks the stream of a tab that shows one post, and begins the next stream. */
+async function resumedHome() {
+  const start = index => event(index, 'cursor', JSON.stringify({ startIndex: String(index) }));
+  const home = await OpenHome.open();
+  await home.send(start(39) + post(40, 'before'));
+  await home.streams[0].fail();
+  await home.send();
+  await home.send(start(40));
+  return home;
+}
+
+for (const [cause, between] of Object.entries({
+  'a pause': '',
+  'a removal': event(42, 'removed', '{"removed":{"author":"cy","index":"7"}}'),
+})) {
+  test(`all missed posts wait behind the button, even if ${cause} follows the first`, async () => {
+    const home = await resumedHome();
+    await home.send(post(41, 'first') + between);
+    await home.send(post(43, 'second') + post(44, 'third'));
+
+    assert.deepEqual(home.texts, ['before']);
+    assert.equal(home.view.element.querySelector('[data-new-posts]').textContent, '↑ 3 new posts');
+  });
+}
+
+test('a post appears at once again some seconds after a break', async () => {
+  const home = await resumedHome();
+  await home.browser.advance(5_000);
+  await home.send(post(41, 'live'));
+  assert.deepEqual(home.texts, ['live', 'before']);
+});
+
 test('a message that cannot be drawn costs no other message', async () => {
   const { tab, errors } = await OpenHome.open();
   const log = new (await tab.load('features/message/log.js')).MessageLog();

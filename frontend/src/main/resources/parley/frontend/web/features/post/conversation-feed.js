@@ -99,7 +99,7 @@ export class ConversationFeed extends Feed {
    * @param {Post[]} posts
    * @param {number} [after]
    */
-  arrive(posts, after) {
+  arrive(posts, after, mustWait = false) {
     const isQuiet = (/** @type {Post} */ post) =>
       after === undefined && (this.#conversations.has(post.index) || (parentOf(post) && post.author === me()));
     const news = posts.filter(post => !isQuiet(post));
@@ -108,7 +108,7 @@ export class ConversationFeed extends Feed {
     }
     this.#conversations.expect(news, 'live');
     this.#requestParents(news);
-    super.arrive(news, after, news.some(parentOf));
+    super.arrive(news, after, mustWait || news.some(parentOf));
   }
 
   /** @param {(post: Post) => boolean} test */

@@ -29,6 +29,8 @@ const importRecentPosts = onDemand(() => import('./recent.js'));
 const LONG_ABSENCE_POSTS = 10;
 const COUNTED_PAGES = 4;
 const TOGETHER_MS = 300;
+/** For this long, a resumed stream may bring the first of many missed posts. */
+const CATCHING_UP_MS = 5_000;
 const MARKING_MS = 3_000;
 const VISIT_MS = 30 * 60_000;
 
@@ -111,9 +113,15 @@ export function homeView({ place, onwaiting }) {
       recent.then(({ element }) => feed.element.after(element), error => say(error.message));
     }
     const arrived = [];
-    const arrive = () => feed.arrive(arrived.splice(0));
+    let connections = 0;
+    let caughtUpAt = 0;
+    // Missed posts all wait, so that none slips in below the line where the reader stopped.
+    const arrive = () => feed.arrive(arrived.splice(0), undefined, Date.now() < caughtUpAt);
     listen(cursor, {
-      event: ({ post: whole, entry: post, removed }) => {
+      event: ({ post: whole, entry: post, removed, startIndex }) => {
+        if (startIndex && ++connections > 1) {
+          caughtUpAt = Date.now() + CATCHING_UP_MS;
+        }
         if (post && (isKeptOut(post) || isRepeated(post))) {
           return;
         }
@@ -124,8 +132,7 @@ export function homeView({ place, onwaiting }) {
           // It appears above the timeline first, so it does not count as a waiting post.
           refreshAnnouncements().then(() => feed.add([post]));
         } else if (post && !isFilteredOut(postOf(post), 'HOME')) {
-          // Many posts arrive at once after a break. Add them together, so that none slips in above the line where the
-          // reader stopped.
+          // The feed must see a burst as a whole, or it would show the first posts at once.
           arrived.push(post);
           if (arrived.length === 1) {
             setTimeout(arrive, TOGETHER_MS);
