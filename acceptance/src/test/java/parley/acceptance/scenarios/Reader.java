@@ -69,6 +69,14 @@ final class Reader implements AutoCloseable {
       requestAnimationFrame(frame);
       """;
 
+  /** The connection's state and the start of the view, in one line for the summary of failures. */
+  private static final String SHOWN_INSTEAD =
+      """
+      const view = document.querySelector('dialog[open]') ?? document.querySelector('main') ?? document.body;
+      const state = document.querySelector('#connection')?.dataset.state;
+      return `${location.pathname} (${state}) ${view.innerText.replaceAll('\\n', ' ').slice(0, 1_000)}`;
+      """;
+
   private static final String FOLDER =
       "(document.querySelector('script[src$=\"/app.js\"]')?.src.replace('/app.js', '') ?? '')";
 
@@ -486,9 +494,13 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
 
   /** Waits until a text is to be seen somewhere in the page. */
   void awaitShown(String text) {
-    progressWait.await(
-        "the page shows '" + text + "'",
-        () -> run("return document.body.innerText.includes(arguments[0])", text).equals(true));
+    try {
+      progressWait.await(
+          "the page shows '" + text + "'",
+          () -> run("return document.body.innerText.includes(arguments[0])", text).equals(true));
+    } catch (ProgressWait.StallException e) {
+      throw new AssertionError("'%s' is missing in: %s".formatted(text, run(SHOWN_INSTEAD)), e);
+    }
   }
 
   /** Waits until the timeline begins with these texts, newest first; asks for what waits. */
