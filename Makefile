@@ -84,7 +84,9 @@ verify: ## Run the Java tests of make test and make exhaustive in one pass
 # Maven would test one module after another. The frontend's tests take as long as all others together, so they run beside those.
 SUITE := test
 SELECT_test := -Dtest.tags='none() | sampled' -Dtest.sample
-SELECT_exhaustive := -Dtest.tags='sampled | (exhaustive & !system)'
+# These tests run for minutes, so the optimizing compiler pays off, if it inlines little.
+SELECT_exhaustive := -Dtest.tags='sampled | (exhaustive & !system)' \
+  -Dtest.compiler='-XX:InlineSmallCode=600 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9 -XX:-OmitStackTraceInFastThrow'
 define test-part
 	@set -o pipefail; $(SHORT_MVN) $(COMPILED) verify -Dtest.suite=$(SUITE) $(SELECT_$(SUITE)) $(1) | $(BY_MODULE)
 endef

@@ -40,8 +40,9 @@
          With one compiler, the default code cache has 48 MB, which the frontend's tests overflow.
          That compiler hashes slowly, and each key file would be hashed 30,000 times.
          The JVM would warn of the libraries' native and unsafe calls. -->
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.jvm>
-      -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseTransparentHugePages -Xlog:pagesize=off
+      -XX:+UseSerialGC ${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:+UseTransparentHugePages -Xlog:pagesize=off
       --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow
       -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1
     </test.jvm>

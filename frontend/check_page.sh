@@ -56,7 +56,7 @@ if [[ $only != --lint ]]; then
   fi
   mkdir -p "target/reports/$suite"
   echo "web UI: testing"
-  # Node would leave one core idle, although these tests outlast the others of make test.
+  # Node would leave one core idle.
   "${node[@]}" --test --test-concurrency="$(nproc)" --test-reporter=spec "${files[@]}" |
     tee "target/reports/$suite/page-tests.txt" | sed -u -e '/^ *✔/d' -e '/^ℹ /d'
   echo "web UI: finished in $SECONDS s"

@@ -19,7 +19,7 @@ import parley.acceptance.failover.Deployment.Trial;
 
 /** Unmodified clients with one name are served while their host is still cut off. */
 @InLaboratory
-@Tag("system")
+@Tag("operations")
 class ClientFailoverIT {
   // A request that the lost host has already received waits for the client's timeout of up to 60 s.
   private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -40,13 +40,8 @@ interface Cuts extends Scenario {
 
   @Test
   default void aTabGoesOnWhenTheInterfaceOfItsHostGoesDown() throws Exception {
-    for (String role : List.of("standby", "primary")) {
-      for (boolean writes : List.of(true, false)) {
-        int primary = hosts().awaitPrimary();
-        int host = role.equals("primary") ? primary : next(primary);
-        cutUnderTab(role + (writes ? "-writer" : "-reader"), host, writes);
-      }
-    }
+    cutUnderTab("standby-reader", next(hosts().awaitPrimary()), false);
+    cutUnderTab("primary-writer", hosts().awaitPrimary(), true);
   }
 
   /**

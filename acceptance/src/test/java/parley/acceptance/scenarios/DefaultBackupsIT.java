@@ -25,7 +25,7 @@ import parley.common.host.BackupState;
 import parley.common.host.Restriction;
 
 /** Three hosts make backups without a setting, and restoring one gives nobody access back. */
-@Tag("system")
+@Tag("operations")
 class DefaultBackupsIT {
   /** Backups have low priority, and may wait for class archives. */
   private static final Duration TIMEOUT = Duration.ofMinutes(10);

@@ -37,6 +37,7 @@ import parley.acceptance.cluster.RealHosts;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(SoftAssertionsExtension.class)
+@Tag("operations")
 class FirstWeekIT implements Operated {
   private static final String PASSWORD = "violet kettle 83 moon";
   private static final String COMPOSER = "dialog [name=text]";
@@ -106,7 +107,6 @@ class FirstWeekIT implements Operated {
   }
 
   @Test
-  @Tag("system")
   void inGerman() throws Exception {
     week(
         "de",
@@ -126,7 +126,6 @@ class FirstWeekIT implements Operated {
   }
 
   @Test
-  @Tag("operations")
   void inArabic() throws Exception {
     week(
         "ar",
@@ -146,7 +145,6 @@ class FirstWeekIT implements Operated {
   }
 
   @Test
-  @Tag("operations")
   @Order(1) // the German names and posts would count as texts outside the catalogue
   void inThePseudoLanguageAllTextsComeFromTheCatalogue() throws Exception {
     week(

@@ -17,7 +17,7 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.RealHosts;
 
 /** With {@code make run LIVE=yes}, a reload shows each kind of change to the web UI's sources. */
-@Tag("system")
+@Tag("operations")
 class LiveWebUiIT implements Operated {
   private static final String SOURCES = "frontend/src/main/resources/parley/frontend/web/.";
 

@@ -45,7 +45,7 @@ import parley.proto.v1.ParleyGrpc;
  * An operator learns why calls were slow. Each test causes one delay, and finds its cause in the
  * frontend's log and in {@code parley status --history}. The report has both lines.
  */
-@Tag("system")
+@Tag("operations")
 class SlowCallsIT {
   private static final ProgressWait PATIENCE = Scenario.PATIENCE;
   private static final String POST = "POST /v1/users/{author}/posts";
@@ -106,7 +106,6 @@ class SlowCallsIT {
   }
 
   @Test
-  @Tag("operations")
   void killedPrimary() throws Exception {
     ServiceProcess coordinator = hosts.running(COORDINATOR, primary);
     Explanation explanation = new Explanation(standby, POST, "a primary");
@@ -129,7 +128,6 @@ class SlowCallsIT {
   }
 
   @Test
-  @Tag("operations")
   void slowDisks() throws Exception {
     Explanation explanation =
         new Explanation(primary, POST, "the commit")
@@ -144,7 +142,6 @@ class SlowCallsIT {
   }
 
   @Test
-  @Tag("operations")
   void laggingReplica() throws Exception {
     Explanation explanation = new Explanation(standby, READ, "the replica to catch up");
     try (AutoCloseable _ = slowDisk(standby)) {
@@ -154,7 +151,6 @@ class SlowCallsIT {
   }
 
   @Test
-  @Tag("operations")
   void rateLimit() throws Exception {
     Explanation explanation = new Explanation(standby, "GetUser", "a rate limit");
     ManagedChannel greedy =

@@ -33,7 +33,7 @@ import parley.common.config.ProcessKind;
  * zoo.cfg is edited on these hosts.
  */
 @InLaboratory
-@Tag("system")
+@Tag("operations")
 class UnpluggedClientIT {
   private static final int HOST = 3;
 

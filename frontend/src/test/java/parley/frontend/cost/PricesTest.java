@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the rows of {@link Prices} working. It checks their responses, and no time. */
-@Tag("system")
+@Tag("operations")
 class PricesTest {
   @Test
   void everyRowGetsItsResponseFromRealStorage() throws Exception {
