@@ -40,8 +40,13 @@ interface Cuts extends Scenario {
 
   @Test
   default void aTabGoesOnWhenTheInterfaceOfItsHostGoesDown() throws Exception {
-    cutUnderTab("standby-reader", next(hosts().awaitPrimary()), false);
-    cutUnderTab("primary-writer", hosts().awaitPrimary(), true);
+    for (String role : List.of("standby", "primary")) {
+      for (boolean writes : List.of(true, false)) {
+        int primary = hosts().awaitPrimary();
+        int host = role.equals("primary") ? primary : next(primary);
+        cutUnderTab(role + (writes ? "-writer" : "-reader"), host, writes);
+      }
+    }
   }
 
   /**
