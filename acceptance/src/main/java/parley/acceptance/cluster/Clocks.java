@@ -67,6 +67,9 @@ public final class Clocks {
                 "FAKETIME_TIMESTAMP_FILE=" + folder.clock(host),
                 "FAKETIME_NO_CACHE=1",
                 "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                // To shift a file's times, the library takes a semaphore that a host's processes
+                // share. One that is killed or paused at that moment would stop them all.
+                "NO_FAKE_STAT=1",
                 // Without it a JVM's waits return at once.
                 "FAKETIME_FORCE_MONOTONIC_FIX=0"));
     whole.addAll(command);
