@@ -13,4 +13,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(LaboratoryExtension.class)
-public @interface InLaboratory {}
+public @interface InLaboratory {
+  /**
+   * The numbers of the {@link EarlierRelease}s that the tests use. They are built first, because a
+   * laboratory cannot download libraries.
+   */
+  String[] releases() default {};
+}

@@ -28,9 +28,13 @@ final class LaboratoryExtension implements BeforeAllCallback, InvocationIntercep
     if (TestsInLaboratoryMain.isRunning()) {
       return;
     }
+    Class<?> tests = context.getRequiredTestClass();
+    for (String release : tests.getAnnotation(InLaboratory.class).releases()) {
+      EarlierRelease.build(release);
+    }
     Path folder = Files.createTempDirectory("parley-lab-tests");
     try {
-      run(context.getRequiredTestClass(), folder);
+      run(tests, folder);
     } finally {
       LabFolder.delete(folder);
     }

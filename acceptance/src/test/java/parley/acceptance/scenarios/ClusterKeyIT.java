@@ -22,7 +22,7 @@ import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.RealHosts;
 
 /** Three machines are public without the cluster key, and keep out local users with it. */
-@InLaboratory
+@InLaboratory(releases = "1.5")
 @Tag("operations")
 class ClusterKeyIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
