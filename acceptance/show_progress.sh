@@ -5,6 +5,7 @@ set -euo pipefail
 unit=$1
 module=""
 announced=""
+ended=""
 
 finish_module() {
   [[ -z $announced ]] || echo "$announced: finished in $SECONDS s"
@@ -13,7 +14,12 @@ finish_module() {
 
 while IFS= read -r line; do
   case $line in
-    '[INFO] Building Parley'* | '[INFO] BUILD '*) finish_module ;;
+    '[INFO] Building Parley'*) finish_module ;;
+    '[INFO] BUILD '* | '[ERROR] BUILD '*)
+      finish_module
+      ended=yes
+      [[ $line == '[INFO]'* ]] || echo "$line"
+      ;;
     '[INFO] --- '*' @ parley-'*)
       module=${line##* @ parley-}
       module=${module%% *}
@@ -26,8 +32,8 @@ while IFS= read -r line; do
       fi
       ;;
     '[INFO] Tests run: '* | '[WARNING] Tests run: '*) [[ $unit == module || $line != *' -- in '* ]] || echo "${line#* }" ;;
-    # Maven's closing advice is about its own options.
-    '[ERROR] -> [Help '*) cat >/dev/null ;;
+    # Maven's closing advice is about its own options. Before the end, a failed test quotes another Maven.
+    '[ERROR] -> [Help '*) [[ -z $ended ]] || cat >/dev/null ;;
     '[INFO]'*) ;;
     *) printf '%s\n' "$line" ;;
   esac
