@@ -19,7 +19,9 @@ import org.opentest4j.TestAbortedException;
  * each test what became of it there. Inside that JVM it does nothing.
  */
 final class LaboratoryExtension implements BeforeAllCallback, InvocationInterceptor {
-  private static final Duration PATIENCE = Duration.ofMinutes(20);
+  /** Limits each test, not the class: the file of results grows whenever a test ends. */
+  private static final ProgressWait PATIENCE =
+      new ProgressWait(Duration.ofMinutes(20)).lookingEvery(Duration.ofMillis(100));
 
   private final Properties results = new Properties();
 
@@ -41,7 +43,7 @@ final class LaboratoryExtension implements BeforeAllCallback, InvocationIntercep
   }
 
   private void run(Class<?> tests, Path folder) throws IOException, InterruptedException {
-    Path resultsFile = folder.resolve("results");
+    Path resultsFile = Files.createFile(folder.resolve("results"));
     CommandRun run =
         CommandRun.start(
             List.of(
@@ -57,8 +59,17 @@ final class LaboratoryExtension implements BeforeAllCallback, InvocationIntercep
                 resultsFile.toString(),
                 selectedMethods()),
             folder);
-    CommandRun.Result result = run.await(PATIENCE);
-    System.out.println(result.output() + result.errors());
+    CommandRun.Result result;
+    try {
+      PATIENCE.await(
+          "the next test of " + tests.getSimpleName() + " ends",
+          () -> !run.isRunning(),
+          () -> Files.size(resultsFile));
+    } finally {
+      run.kill();
+      result = run.await(Duration.ofMinutes(1));
+      System.out.println(result.output() + result.errors());
+    }
     result.orThrow();
     try (InputStream file = Files.newInputStream(resultsFile)) {
       results.load(file);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
@@ -37,28 +38,25 @@ public final class TestsInLaboratoryMain {
     return Boolean.getBoolean(RUNNING);
   }
 
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) {
     System.setProperty(RUNNING, "true");
-    Properties results = new Properties();
     LauncherFactory.create()
         .execute(
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectClass(args[0]))
                 .filters(MethodFilter.includeMethodNamePatterns(".*#(%s)".formatted(args[2])))
                 .build(),
-            new Record(results));
-    try (OutputStream file = Files.newOutputStream(Path.of(args[1]))) {
-      results.store(file, args[0]);
-    }
+            new Record(Path.of(args[1])));
     System.exit(0);
   }
 
   private static final class Record implements TestExecutionListener {
-    private final Properties results;
+    private final Properties results = new Properties();
+    private final Path file;
     private long startNanos;
 
-    Record(Properties results) {
-      this.results = results;
+    Record(Path file) {
+      this.file = file;
     }
 
     @Override
@@ -76,6 +74,15 @@ public final class TestsInLaboratoryMain {
       if (test.isTest() || kind != Kind.SUCCESSFUL) {
         results.setProperty(
             key(test), kind + " " + result.getThrowable().map(Record::text).orElse(""));
+        save();
+      }
+    }
+
+    private void save() {
+      try (OutputStream out = Files.newOutputStream(file)) {
+        results.store(out, null);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
     }
 
