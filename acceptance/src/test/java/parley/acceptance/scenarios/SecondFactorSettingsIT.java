@@ -31,8 +31,7 @@ class SecondFactorSettingsIT extends SingleHost {
   void memberAddsAndRemovesFactors() throws Exception {
     Phone ann = member("ann");
     signIn("ann", "'password': '%s'".formatted(PASSWORD));
-    // The number of sessions may vary: the page repeats a sign-in whose answer is late.
-    ann.open(SECURITY).shows("main", "Unknown device").checkBothWidths("factors-off");
+    ann.open(SECURITY).has("[data-token]", 2).checkBothWidths("factors-off");
 
     ann.act("set-up-authenticator").has("dialog .qr-code").checkBothWidths("factors-app");
     String secret = secretOf(ann);
