@@ -117,7 +117,7 @@ class Tab {
       },
       fetch(address, options) {
         const request = new Request(address, options);
-        (request.url.pathname === '/livez' ? browser.probes : browser.requests).push(request);
+        (/^\/(livez|readyz)$/.test(request.url.pathname) ? browser.probes : browser.requests).push(request);
         return request.response;
       },
       queueMicrotask,
@@ -200,7 +200,7 @@ export class Browser {
   stored = { 'parley.session': '{"name":"ann","token":"secret"}', 'parley.hosts': JSON.stringify(HOSTS) };
   /** @type {Request[]} those that the test has not taken yet */
   requests = [];
-  /** @type {Request[]} the requests for `/livez`. Unless a test answers them, no call is hedged */
+  /** @type {Request[]} the requests for `/livez` and `/readyz`. Unless a test answers them, no call is hedged */
   probes = [];
   draws = 0;
   /** Takes the errors that a page survives. Unless a test expects them, they fail it. @param {Error} error */

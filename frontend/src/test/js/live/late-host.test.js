@@ -124,6 +124,51 @@ for (const [what, method, options] of [
   });
 }
 
+const PASSWORD = { body: { password: 'amber lantern' } };
+
+test('a call with a password keeps its turn at a host that is ready', async () => {
+  const { browser, net, answerProbes } = await open();
+  const result = net.call('POST', '/call', PASSWORD);
+  const first = browser.take();
+  for (let i = 0; i < 5; i++) {
+    await browser.assertSilent(4_000);
+    assert.deepEqual(lines(browser.probes), [`GET ${OWN}/readyz`]);
+    await answerProbes(OWN);
+  }
+  await first.answer({ token: 'only' });
+  assert.equal((await result).token, 'only');
+  await browser.assertSilent();
+  assert.deepEqual(browser.probes, []);
+});
+
+for (const [what, react] of [
+  ['is silent', () => {}],
+  ['is gone', probe => probe.fail()],
+  ['has no primary', probe => probe.answer({}, 503)],
+]) {
+  test(`a call with a password leaves a host that ${what} as soon as any other write`, async () => {
+    const { browser, net } = await open();
+    net.call('POST', '/call', PASSWORD);
+    browser.take();
+    await browser.advance(4_000);
+    await react(browser.probes[0]);
+    await browser.advance(4_000);
+    await browser.advance(2 * PAUSE_MS);
+    assert.equal(browser.take().url.origin, SECOND);
+  });
+}
+
+test('a call with a password ends although a ready host never answers it', async () => {
+  const { browser, net, answerProbes } = await open();
+  const refused = assert.rejects(net.call('POST', '/call', PASSWORD), /reach Parley/);
+  browser.take();
+  for (let i = 0; i < 8; i++) {
+    await browser.advance(4_000);
+    await answerProbes(OWN);
+  }
+  await refused;
+});
+
 test('a response that has begun is not hedged', async () => {
   const { browser, tab, net } = await open();
   tab.window.fetch = async () => ({ ok: true, json: () => new Promise(() => {}) });

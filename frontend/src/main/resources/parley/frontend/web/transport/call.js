@@ -30,6 +30,7 @@ import {
   pause,
   SILENCE_MS,
   useHost,
+  whileReady,
 } from './hosts.js';
 import { hasEnded, isExposed, token } from './session.js';
 
@@ -142,6 +143,14 @@ export const withSession = more => ({
 });
 
 /**
+ * Returns whether a call waits for its turn in a host's `PasswordQueue`, which takes long if a school signs in at once.
+ * A repetition would start at the end of that queue, and could leave a second session whose token nobody has.
+ *
+ * @param {object} [body]
+ */
+const hasPassword = (body = {}) => Object.entries(body).some(([name, value]) => value && /password$/i.test(name));
+
+/**
  * Makes one attempt.
  *
  * @param {string} base
@@ -157,6 +166,7 @@ async function attemptAt(base, method, address, { body, key, bearer, read }, con
     timer = setTimeout(() => controller.abort(), read ? SILENCE_MS : ANSWER_MS);
   };
   keepAlive();
+  const stopAsking = hasPassword(body) ? whileReady(base, keepAlive) : undefined;
   try {
     const response = await fetch(base + address, {
       method,
@@ -178,6 +188,7 @@ async function attemptAt(base, method, address, { body, key, bearer, read }, con
     return await (read ? read(response, keepAlive) : response.json());
   } finally {
     clearTimeout(timer);
+    stopAsking?.();
   }
 }
 

@@ -13,6 +13,8 @@ import { isExposed } from './session.js';
 export const ANSWER_MS = 8_000;
 /** So does one that pauses a download or a stream for this long. */
 export const SILENCE_MS = 15_000;
+/** A host ends each call after this time, as in `HttpRequestCalls.java`. */
+const DEADLINE_MS = 30_000;
 /** An answer is late after this time. */
 export const LATE_MS = 1_000;
 
@@ -118,6 +120,33 @@ async function probe(base, signal) {
   noteLife(base);
   return base;
 }
+
+/**
+ * Calls `keepAlive` as long as a host says that it can reach a primary, but only until the host's own deadline for a
+ * call has passed. Returns a function that ends this.
+ *
+ * @param {string} base
+ * @param {() => void} keepAlive
+ */
+export function whileReady(base, keepAlive) {
+  const controller = new AbortController();
+  const { signal } = controller;
+  (async () => {
+    for (let waitedMs = 0; waitedMs < DEADLINE_MS - ANSWER_MS && !signal.aborted; waitedMs += ANSWER_MS / 2) {
+      await sleep(ANSWER_MS / 2);
+      if (!signal.aborted && (await isReady(base, signal)) && !signal.aborted) {
+        keepAlive();
+      }
+    }
+  })();
+  return () => controller.abort();
+}
+
+/** @param {string} base @param {AbortSignal} signal */
+const isReady = (base, signal) =>
+  fetch(`${base}/readyz`, { cache: 'no-store', signal })
+    .then(response => response.text().then(() => response.ok))
+    .catch(() => false);
 
 /**
  * Resolves with the first host that answers, or with nothing. The second is asked only if the first fails or is late:
