@@ -207,7 +207,8 @@ final class Phone implements AutoCloseable {
         reader.runAsync(
             """
             const [method, path, json] = arguments;
-            return (await import('/transport/call.js')).call(method, path, { body: JSON.parse(json) });
+            const body = JSON.parse(json) ?? undefined;
+            return (await import('/transport/call.js')).call(method, path, { body });
             """,
             method,
             path,
