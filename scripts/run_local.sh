@@ -59,9 +59,9 @@ wait_until_serving() {
 }
 
 stop_all() {
-  trap '' INT TERM HUP
+  trap '' INT TERM HUP PIPE
   trap - EXIT
-  { echo; echo "stopping"; } 2>/dev/null || true # the terminal may be gone
+  { echo; echo "stopping"; } 2>/dev/null || true # the terminal, or a pipe's reader, may be gone
   stop_hosts "$stop_order" "${runs[@]}" >/dev/null
 }
 

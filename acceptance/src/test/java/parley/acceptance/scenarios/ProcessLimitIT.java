@@ -97,7 +97,8 @@ class ProcessLimitIT {
     Files.createSymbolicLink(
         Files.createDirectory(home.resolve("zk-conf")).resolve("local"), hosts.conf());
 
-    Process early = runLocal(home);
+    // Ctrl-C also ends the reader of a pipe, as in "make run | tee".
+    Process early = runLocal(home, "bash", "-c", "exec \"$@\" > >(exec cat)", "bash");
     PATIENCE.await("the first service runs", () -> runs("parley.coordinator.app.CoordinatorMain"));
     pressCtrlC(early);
     requireNothingLeft();
@@ -154,12 +155,12 @@ class ProcessLimitIT {
   }
 
   /** Starts the script of {@code make run} in its own process group, as a terminal does. */
-  private Process runLocal(Path home) throws IOException {
+  private Process runLocal(Path home, String... launcher) throws IOException {
     String script = home.resolve("scripts/run_local.sh").toString();
     // If the tests run in the background, their processes would ignore the signal.
-    List<String> command =
-        List.of(
-            "setsid", "env", "--default-signal=INT", script, "--data", hosts.data(1).toString());
+    List<String> command = new ArrayList<>(List.of("setsid", "env", "--default-signal=INT,PIPE"));
+    command.addAll(List.of(launcher));
+    command.addAll(List.of(script, "--data", hosts.data(1).toString()));
     return new ProcessBuilder(hosts.marked(command))
         .redirectErrorStream(true)
         .redirectOutput(folder.resolve("output").toFile())
