@@ -91,11 +91,13 @@ test('input is unsaved until its save has succeeded', async () => {
   assert.deepEqual([page.isAsked(), page.dialog.isConnected, await page.warns()], [false, false, false]);
 });
 
-test('passwords, codes and searches get no question, and no input is stored', async () => {
+test('usernames, passwords, codes and searches get no question, and no input is stored', async () => {
   const kinds = [
     { type: 'password' },
     { type: 'text', autocomplete: 'new-password' },
     { autocomplete: 'one-time-code' },
+    { autocomplete: 'username' },
+    { autocomplete: 'username webauthn' },
     { name: 'code', autocomplete: 'off' },
     { type: 'search' },
   ];

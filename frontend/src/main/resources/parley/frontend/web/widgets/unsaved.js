@@ -13,7 +13,7 @@
 const CHOICES = 'select, [type=checkbox], [type=radio]';
 /** Searches and credentials are not worth a question. The attribute outlasts "Show password". */
 const UNWATCHED = `[type=search], [type=file], [type=range], [type=password], [name=code], [data-action=show-password],
-  [autocomplete$=password], [autocomplete=one-time-code], [autocomplete=username], [autocomplete=name]`;
+  [autocomplete$=password], [autocomplete=one-time-code], [autocomplete~=username], [autocomplete=name]`;
 
 /** @type {WeakMap<Element, string | boolean>} the value of a field before the reader changed it */
 const savedValues = new WeakMap();
