@@ -62,6 +62,10 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   @Override
   public void beginTerm() {
     isInTerm = true;
+    scanLog();
+  }
+
+  private void scanLog() {
     add(new PublishTask.Scan(), 0);
     add(new SeriesTask.Scan(clock), 0);
     add(new PollEndTask.Scan(PostingKind.EVERYBODY, Poll.DURATION_MAX, Long.MAX_VALUE, clock), 0);
@@ -112,9 +116,9 @@ public final class PostTimer implements PrimaryRole.Work, NoticeListener {
   @Override
   public void tick() {
     clock.sample();
-    // A clock that was ahead has passed over dates, for which no task waits.
+    // A clock that was ahead has passed over dates, and has put off the tasks that it queued.
     if (host.nowMs() < tickedMs - RETRY_MS) {
-      add(new SeriesTask.Scan(clock), 0);
+      scanLog();
     }
     tickedMs = host.nowMs();
     if (running.isPresent() || queue.isEmpty() || queue.firstKey().dueMs() > host.nowMs()) {

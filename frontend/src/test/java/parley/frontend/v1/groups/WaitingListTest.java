@@ -158,6 +158,19 @@ class WaitingListTest {
   }
 
   @Test
+  void aPlaceIsPassedOnAfterTheClocksWereAhead() {
+    ask("");
+    List.of(ann, dee, cy).forEach(this::drive);
+    reach(10);
+    reach(0);
+
+    dee.remove("dee");
+
+    store.setTime(store.timeMs() + 61_000);
+    assertThat(notices(cy, Notification.Kind.SHEET_PLACE_GIVEN)).isOne();
+  }
+
+  @Test
   void aPlaceIsKeptOnRequestOnlyIfSomebodyWaitsForIt() {
     ask("");
     List.of(ann, bob, cy).forEach(this::drive);
