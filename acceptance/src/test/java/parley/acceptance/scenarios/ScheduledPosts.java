@@ -6,7 +6,6 @@ import com.google.protobuf.Timestamp;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import parley.acceptance.cluster.ActiveFault;
 import parley.acceptance.cluster.Fault.Kind;
@@ -30,7 +29,6 @@ interface ScheduledPosts extends Scenario {
   int POSTS = 20;
 
   @Test
-  @Order(1) // WrongClocks sets all clocks ahead, and the cluster's time never falls
   default void thePrimaryIsKilledWhilePostsAreDue() throws Exception {
     int primary = hosts().awaitPrimary();
     ActiveFault clock = inject(Kind.SET_CLOCK.of(primary, 10));

@@ -1,7 +1,15 @@
 package parley.acceptance.scenarios;
 
+import static java.net.http.HttpResponse.BodyHandlers.discarding;
+import static java.time.format.DateTimeFormatter.RFC_1123_DATE_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,15 +32,35 @@ interface WrongClocks extends Scenario {
           activeFaults.add(inject(Kind.SET_CLOCK.of(host, hours)));
           talk(conversation);
         }
+        awaitClusterTime(hours);
         for (ActiveFault active : activeFaults) {
           active.heal();
           talk(conversation);
         }
+        awaitClusterTime(0);
       }
       conversation.endAndCheck();
     }
     assertThat(hosts().processes()).containsExactlyInAnyOrderElementsOf(before);
     assertThat(hosts().awaitPrimary()).isEqualTo(primary);
+  }
+
+  /** Replicas compare their clocks only every few seconds. */
+  private void awaitClusterTime(int hoursAhead) {
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      for (int host = 1; host <= LocalCluster.COUNT; host++) {
+        var request = HttpRequest.newBuilder(URI.create("http://" + hosts().web(host) + "/"));
+        PATIENCE.await(
+            "the time at host %d is %+d h from the right one".formatted(host, hoursAhead),
+            () -> {
+              HttpHeaders headers = http.send(request.HEAD().build(), discarding()).headers();
+              Instant told =
+                  RFC_1123_DATE_TIME.parse(headers.firstValue("date").orElseThrow(), Instant::from);
+              Instant wanted = Instant.now().plus(Duration.ofHours(hoursAhead));
+              return Duration.between(wanted, told).abs().toMinutes() == 0;
+            });
+      }
+    }
   }
 
   static void talk(Conversation conversation) throws Exception {

@@ -18,6 +18,9 @@ import parley.log.EntryCodec;
  */
 public final class ClusterClock {
 
+  /** One-time codes still work while the time is ahead by this much. */
+  private static final long STANDSTILL_MS_MAX = 30_000;
+
   private final int host;
   private final Set<Integer> hosts;
   private final LongSupplier clockMs;
@@ -71,8 +74,9 @@ public final class ClusterClock {
   }
 
   /**
-   * Returns the cluster's time, in milliseconds since 1970. It never falls once the clocks of a
-   * majority are known. A primary knows them.
+   * Returns the cluster's time, in milliseconds since 1970. Once the clocks of a majority are
+   * known, as they are to a primary, it falls only if a majority is more than 30 s behind it. After
+   * a smaller step back, it stands still until the clocks have caught up.
    */
   public synchronized long ms() {
     Map<Integer, Long> clocks = clocks();
@@ -86,7 +90,8 @@ public final class ClusterClock {
     if (clocks.size() <= hosts.size() / 2) {
       return median;
     }
-    toldMs = Math.max(toldMs, median);
+    boolean isMajorityFarBehind = toldMs - sorted[hosts.size() / 2] > STANDSTILL_MS_MAX;
+    toldMs = isMajorityFarBehind ? median : Math.max(toldMs, median);
     return toldMs;
   }
 }

@@ -63,7 +63,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void timeNeverGoesBack() {
+  void timeStandsStillForASmallStepBack() {
     tellAll();
     long before = clocks[1].ms();
     HOSTS.forEach(host -> showsMs[host] -= 10_000);
@@ -71,6 +71,38 @@ class ClusterClockTest {
     assertThat(clocks[1].ms()).isEqualTo(before);
     pass(Duration.ofSeconds(11));
     assertThat(clocks[1].ms()).isEqualTo(before + 1_000);
+  }
+
+  @Test
+  void timeFollowsClocksThatWereAheadAndAreCorrected() {
+    showsMs[1] = LATE;
+    showsMs[2] = LATE;
+    tellAll();
+    HOSTS.forEach(host -> assertThat(clocks[host].ms()).isEqualTo(LATE));
+
+    showsMs[1] = NOW;
+    tellAll();
+    pass(Duration.ofSeconds(1));
+
+    HOSTS.forEach(host -> assertThat(clocks[host].ms()).isEqualTo(NOW + 1_000));
+  }
+
+  @Test
+  void aSingleHostFollowsItsCorrectedClock() {
+    ClusterClock alone = new ClusterClock(1, Set.of(1), () -> showsMs[1], () -> 0);
+    showsMs[1] = LATE;
+    assertThat(alone.ms()).isEqualTo(LATE);
+    showsMs[1] = NOW;
+    assertThat(alone.ms()).isEqualTo(NOW);
+  }
+
+  /** That would reopen polls, and bring expired tokens back. */
+  @Test
+  void oneOfTwoKnownClocksDoesNotSetTheTimeBack() {
+    tell(2, 1);
+    long before = clocks[1].ms();
+    showsMs[1] -= Duration.ofHours(10).toMillis();
+    assertThat(clocks[1].ms()).isEqualTo(before);
   }
 
   /** Also one that was started while a host with a good clock was down. */
