@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -57,7 +58,7 @@ final class LaboratoryExtension implements BeforeAllCallback, InvocationIntercep
                 TestsInLaboratoryMain.class.getName(),
                 tests.getName(),
                 resultsFile.toString(),
-                selectedMethods()),
+                selectedMethods(tests)),
             folder);
     CommandRun.Result result;
     try {
@@ -76,12 +77,14 @@ final class LaboratoryExtension implements BeforeAllCallback, InvocationIntercep
     }
   }
 
-  /** Returns a regular expression for the methods of {@code -Dit.test=Class#one+other*}. */
-  private static String selectedMethods() {
-    String[] selection = System.getProperty("it.test", "").split("#");
-    return selection.length < 2
-        ? ".*"
-        : selection[1].split(",")[0].replace("+", "|").replace("*", ".*");
+  /** Returns a regular expression for the class's methods in {@code -Dit.test=A,B#one+other*}. */
+  private static String selectedMethods(Class<?> tests) {
+    return Stream.of(System.getProperty("it.test", "").split(","))
+        .map(selection -> selection.strip().replace("+", "|").replace("*", ".*").split("#"))
+        .filter(parts -> tests.getName().matches("(.*\\.)?" + parts[0]))
+        .map(parts -> parts.length < 2 ? ".*" : parts[1])
+        .reduce((one, other) -> one + "|" + other)
+        .orElse(".*");
   }
 
   @Override
